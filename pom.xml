@@ -137,6 +137,7 @@
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster_2.13</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_2.13</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-tools_2.13</artifactId><version>${pekko.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-sharding-typed_2.13</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId><version>${pekko.version}</version></dependency>
       <!-- that of pekko-actor; ssl-config, which pekko-stream brings, wants an older one -->
       <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><version>${typesafe-config.version}</version></dependency>
