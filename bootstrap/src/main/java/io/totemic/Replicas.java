@@ -11,9 +11,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -79,6 +81,7 @@ public final class Replicas {
 
     private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
     private final Set<ActorRef<Command>> singletons = ConcurrentHashMap.newKeySet();
+    private final Collection<String> expected = new ConcurrentLinkedQueue<>();
     private final AtomicLong numbers = new AtomicLong();
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
@@ -115,10 +118,13 @@ public final class Replicas {
 
     /** The status of all replicas, sorted by group. */
     public List<Status> status() {
-        return registrations.values().stream()
-                .map(registration -> registration.status)
-                .sorted(Comparator.comparing(Status::group))
-                .toList();
+        // Read first, because a replica registers before it ceases to be expected.
+        final Set<String> absent = new TreeSet<>(expected);
+        final List<Status> all = new ArrayList<>();
+        registrations.values().forEach(registration -> all.add(registration.status));
+        all.forEach(status -> absent.remove(status.group()));
+        absent.forEach(group -> all.add(new Status(group, false, "it is not a member of its group")));
+        return all.stream().sorted(Comparator.comparing(Status::group)).toList();
     }
 
     /** Whether all replicas serve; true if there are none. */
@@ -177,6 +183,18 @@ public final class Replicas {
     @InternalApi
     public void unregisterSingleton(final ActorRef<Command> singleton) {
         singletons.remove(singleton);
+    }
+
+    /** From now on this group counts as not serving whenever no replica of it is registered. */
+    @InternalApi
+    public void expect(final String group) {
+        expected.add(group);
+    }
+
+    /** Undoes one call of {@link #expect}. */
+    @InternalApi
+    public void expectNoLonger(final String group) {
+        expected.remove(group);
     }
 
     /** Registers a replica that has joined its group. */

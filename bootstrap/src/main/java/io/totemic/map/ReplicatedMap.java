@@ -155,6 +155,7 @@ public final class ReplicatedMap<K, V> {
     /** Opens the map of this name on this node. Open it once, and on each node. */
     public static <K, V> ReplicatedMap<K, V> open(
             final Totemic totemic, final String name, final MapSettings<K, V> settings) {
+        totemic.replicas().expect(GROUP_PREFIX + name);
         return of(totemic.spawn(create(totemic, name, settings), "totemic-map"));
     }
 

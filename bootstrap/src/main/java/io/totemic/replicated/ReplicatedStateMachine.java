@@ -184,6 +184,7 @@ public final class ReplicatedStateMachine {
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
         return WholeSteps.only(Behaviors.setup(context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> {
+            node.replicas().expect(group);
             context.pipeToSelf(
                     node.joinBytes(
                             group,
@@ -195,13 +196,22 @@ public final class ReplicatedStateMachine {
                         }
                         return new Joined<>(joined);
                     });
-            return Behaviors.receiveMessage(message -> {
-                if (message instanceof Joined<S, C, R> joined) {
-                    return Behaviors.withTimers(timers -> early.unstashAll(
-                            new ReplicaActor<>(context, timers, joined.group, node.replicas(), machine, settings)));
-                }
-                return beforeJoined(message, early);
-            });
+            return Behaviors.receive(
+                    (same, message) -> {
+                        if (message instanceof Joined<S, C, R> joined) {
+                            return Behaviors.withTimers(timers -> {
+                                final Behavior<Command<S, C, R>> replica = new ReplicaActor<>(
+                                        context, timers, joined.group, node.replicas(), machine, settings);
+                                node.replicas().expectNoLonger(group);
+                                return early.unstashAll(replica);
+                            });
+                        }
+                        return beforeJoined(message, early);
+                    },
+                    (same, stoppedOrRestarted) -> {
+                        node.replicas().expectNoLonger(group);
+                        return Behaviors.same();
+                    });
         })));
     }
 
