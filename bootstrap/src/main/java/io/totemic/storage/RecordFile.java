@@ -1,0 +1,166 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import io.totemic.annotation.InternalApi;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A file that grows record by record, and can be replaced as a whole. What a method has written survives a power
+ * failure when it returns. Each record is synced before the next is written, so only the last one can be torn.
+ *
+ * <p>Its methods block, and must be called one at a time.
+ */
+@InternalApi
+public final class RecordFile {
+
+    /** How a file was found. */
+    public enum Condition {
+        /** There is none. */
+        ABSENT,
+        /** All that was written is there. */
+        INTACT,
+        /** The last write was interrupted; nobody has relied on it. */
+        TORN,
+        /** Something that had been synced cannot be read. The file is left as it is until it is replaced. */
+        DAMAGED
+    }
+
+    /**
+     * The result of reading a file.
+     *
+     * @param detail for people: where and how the file is torn or damaged
+     */
+    public record Found(RecordFile.Condition condition, String detail) {}
+
+    /** The file grows by zeros in these steps. A sync within them need not wait for the file system's journal. */
+    private static final int GROWTH_BYTES = 64 * 1024;
+
+    private final Disk disk;
+    private final String name;
+    private Disk.File file;
+    private RecordFormat format;
+    private long endOffset;
+    private long sizeBytes;
+    private boolean isDamaged;
+    private boolean isTailKnown;
+
+    /** Refers to this file without opening it. */
+    public RecordFile(final Disk disk, final String name) {
+        this.disk = disk;
+        this.name = name;
+    }
+
+    /**
+     * Passes on the records up to the first that is not intact. Changes nothing.
+     *
+     * @throws IllegalStateException if the file has the format of a later build
+     */
+    public Found read(final Consumer<byte[]> records) {
+        Found found;
+        try {
+            found = disk.exists(name) ? readExisting(records) : new Found(Condition.ABSENT, "");
+        } catch (final IOException e) {
+            found = new Found(Condition.DAMAGED, e.toString());
+        }
+        isDamaged = found.condition() == Condition.DAMAGED;
+        return found;
+    }
+
+    private Found readExisting(final Consumer<byte[]> records) throws IOException {
+        file = disk.open(name);
+        format = file.sizeBytes() < RecordFormat.FILE_HEADER_BYTES
+                ? null
+                : RecordFormat.decode(file.read(0, RecordFormat.FILE_HEADER_BYTES))
+                        .orElse(null);
+        if (format == null) {
+            return new Found(Condition.DAMAGED, "its header does not match its checksum");
+        }
+        if (format.number() != RecordFormat.NUMBER) {
+            throw new IllegalStateException("its format is " + format.number() + ", must be " + RecordFormat.NUMBER
+                    + "; a later build has written it");
+        }
+        final RecordReader reader = new RecordReader(file, format);
+        final Condition condition = reader.read(records);
+        endOffset = reader.offset();
+        return new Found(
+                condition,
+                condition == Condition.INTACT
+                        ? ""
+                        : "the record at byte " + endOffset + " does not match its checksum");
+    }
+
+    /**
+     * Adds a record that is not empty, to a file that was found intact or torn, or was replaced. After an exception it
+     * is unknown what the disk has, whatever a later sync says: replace the file then.
+     */
+    public void append(final byte[] content) throws IOException {
+        if (!isTailKnown) {
+            // A process that was killed may have left records, and the name of the file, in the kernel's cache only.
+            file.truncate(endOffset);
+            file.sync();
+            disk.syncDirectory();
+            sizeBytes = endOffset;
+            isTailKnown = true;
+        }
+        write(content);
+        if (endOffset + RecordFormat.HEADER_BYTES > sizeBytes) {
+            file.write(endOffset, new byte[GROWTH_BYTES]);
+            sizeBytes = endOffset + GROWTH_BYTES;
+        }
+        file.sync();
+        // The end mark shows that the record was complete, should it be damaged later. The next record overwrites it.
+        file.write(endOffset, format.header(endOffset, new byte[0]));
+    }
+
+    /**
+     * Replaces the file in one step by one with these records, the first of which should differ from that of earlier
+     * files. A damaged file is kept with the ending {@code .damaged}.
+     */
+    public void replace(final List<byte[]> records) throws IOException {
+        close();
+        final String next = name + ".next";
+        file = disk.open(next);
+        file.truncate(0);
+        format = RecordFormat.of(records);
+        file.write(0, format.fileHeader());
+        endOffset = RecordFormat.FILE_HEADER_BYTES;
+        for (final byte[] content : records) {
+            write(content);
+        }
+        file.sync();
+        if (isDamaged && disk.exists(name)) {
+            disk.rename(name, name + ".damaged");
+        }
+        isDamaged = false;
+        disk.rename(next, name);
+        disk.syncDirectory();
+        sizeBytes = endOffset;
+        isTailKnown = true;
+    }
+
+    private void write(final byte[] content) throws IOException {
+        file.write(endOffset, format.header(endOffset, content));
+        file.write(endOffset + RecordFormat.HEADER_BYTES, content);
+        endOffset += RecordFormat.HEADER_BYTES + (long) content.length;
+    }
+
+    /** Closes the file if it is open. */
+    public void close() throws IOException {
+        final Disk.File open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /** The path of the file. */
+    @Override
+    public String toString() {
+        return disk.pathOf(name);
+    }
+}

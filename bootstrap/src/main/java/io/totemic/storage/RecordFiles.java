@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import io.totemic.annotation.InternalApi;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The record files of a node, each of which has one user at a time. Safe from any thread. */
+@InternalApi
+public final class RecordFiles {
+
+    /** Leaves room for checksum and endings within the 255 bytes that file systems allow. */
+    private static final int READABLE_CHARACTERS = 160;
+
+    /** Something that is done with a file. */
+    @FunctionalInterface
+    public interface Task<T> {
+        /** Called by a thread that may block. */
+        T run(RecordFile file) throws IOException;
+    }
+
+    /** One user's turn with a file. Its tasks run in order, after the previous user has closed its turn. */
+    public final class Turn implements AutoCloseable {
+        private final CompletableFuture<Void> closed = new CompletableFuture<>();
+        private final boolean isFirst;
+        private CompletableFuture<RecordFile> idle;
+
+        private Turn(final String title) {
+            final CompletableFuture<Void> previous = lastTurns.put(title, closed);
+            isFirst = previous == null;
+            idle = (isFirst ? disk : previous.thenCompose(over -> disk))
+                    .thenApply(ready -> new RecordFile(ready, nameOf(title)));
+        }
+
+        /** Whether nobody has had the file since the node was started. */
+        public boolean isFirst() {
+            return isFirst;
+        }
+
+        /** Runs a task after those before it. The stage fails with what the task throws. */
+        public synchronized <T> CompletionStage<T> submit(final Task<T> task) {
+            final CompletableFuture<T> result = new CompletableFuture<>();
+            idle = idle.thenApplyAsync(
+                    file -> {
+                        try {
+                            result.complete(task.run(file));
+                        } catch (final IOException | RuntimeException | Error e) {
+                            result.completeExceptionally(e);
+                        }
+                        return file;
+                    },
+                    runnable -> disk.join().execute(runnable));
+            return result;
+        }
+
+        /** Closes the file after the tasks that were submitted. */
+        @Override
+        public void close() {
+            submit(file -> {
+                        file.close();
+                        return null;
+                    })
+                    .whenComplete((nothing, failure) -> closed.complete(null));
+        }
+    }
+
+    private final CompletableFuture<Disk> disk = new CompletableFuture<>();
+    private final Map<String, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
+
+    /** Sets where the files are. Tasks wait until then. */
+    public void mount(final Disk ready) {
+        disk.complete(ready);
+    }
+
+    /** Queues for the file with this title, which may be any text. */
+    public Turn take(final String title) {
+        return new Turn(title);
+    }
+
+    /** A name that people recognise. The checksum tells titles apart that differ only in case or in other signs. */
+    static String nameOf(final String title) {
+        final String readable = title.replaceAll("^\\W|[^\\w.-]", "_");
+        return readable.substring(0, Math.min(readable.length(), READABLE_CHARACTERS)) + "-"
+                + HexFormat.of().toHexDigits(RecordFormat.checksum(title.getBytes(StandardCharsets.UTF_8))) + ".state";
+    }
+}

@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * The bytes of a {@link RecordFile}. Big-endian; checksums are CRC-32C.
+ *
+ * <pre>
+ * file     "TOTEMLOG", format i32 = 1, length of its first write i64, salt i32, checksum of these i32; records; zeros
+ * record   mark i32, length i32, checksum of the content i32, checksum of salt, offset and the last two i32; content
+ * </pre>
+ *
+ * <p>Every later format keeps the length of the file's header, and the places of format and checksum in it.
+ *
+ * @param firstBytes how much was synced before the file got its name
+ * @param salt differs between files, so that a block of an earlier file does not pass for a record
+ */
+record RecordFormat(int number, long firstBytes, int salt) {
+
+    static final int NUMBER = 1;
+    static final int FILE_HEADER_BYTES = 28;
+    static final int HEADER_BYTES = 16;
+
+    /** Returned instead of a length. */
+    static final int NO_RECORD = -1;
+
+    private static final long MAGIC = 0x544F_5445_4D4C_4F47L;
+    private static final int MARK = 0xD752_4543;
+
+    /** For a file that begins with these records. */
+    static RecordFormat of(final List<byte[]> records) {
+        final long bytes = records.stream()
+                .mapToLong(record -> HEADER_BYTES + (long) record.length)
+                .sum();
+        return new RecordFormat(NUMBER, FILE_HEADER_BYTES + bytes, checksum(records.get(0)));
+    }
+
+    /** Reads the header of a file; empty if it is damaged. */
+    static Optional<RecordFormat> decode(final byte[] fileHeader) {
+        final ByteBuffer buffer = ByteBuffer.wrap(fileHeader).position(Long.BYTES);
+        return Optional.of(new RecordFormat(buffer.getInt(), buffer.getLong(), buffer.getInt()))
+                .filter(format -> Arrays.equals(format.fileHeader(), fileHeader));
+    }
+
+    byte[] fileHeader() {
+        final ByteBuffer buffer = ByteBuffer.allocate(FILE_HEADER_BYTES)
+                .putLong(MAGIC)
+                .putInt(number)
+                .putLong(firstBytes)
+                .putInt(salt);
+        return buffer.putInt(checksum(Arrays.copyOf(buffer.array(), buffer.position())))
+                .array();
+    }
+
+    /** The header of a record with this content, at this offset of the file. */
+    byte[] header(final long offset, final byte[] content) {
+        final int ofContent = checksum(content);
+        return ByteBuffer.allocate(HEADER_BYTES)
+                .putInt(MARK)
+                .putInt(content.length)
+                .putInt(ofContent)
+                .putInt(headerChecksum(offset, content.length, ofContent))
+                .array();
+    }
+
+    /** The length of the content, if the bytes at {@code index} are an intact header for this offset of the file. */
+    int lengthAt(final long offset, final ByteBuffer bytes, final int index) {
+        if (bytes.getInt(index) != MARK) {
+            return NO_RECORD;
+        }
+        final int length = bytes.getInt(index + Integer.BYTES);
+        final int expected = headerChecksum(offset, length, bytes.getInt(index + 2 * Integer.BYTES));
+        return length >= 0 && bytes.getInt(index + 3 * Integer.BYTES) == expected ? length : NO_RECORD;
+    }
+
+    private int headerChecksum(final long offset, final int length, final int ofContent) {
+        return checksum(ByteBuffer.allocate(Long.BYTES + 3 * Integer.BYTES)
+                .putInt(salt)
+                .putLong(offset)
+                .putInt(length)
+                .putInt(ofContent)
+                .array());
+    }
+
+    static int checksum(final byte[] bytes) {
+        final CRC32C checksum = new CRC32C();
+        checksum.update(bytes);
+        return (int) checksum.getValue();
+    }
+}

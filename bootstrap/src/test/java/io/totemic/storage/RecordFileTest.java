@@ -1,0 +1,169 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.totemic.storage.RecordFile.Condition;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RecordFileTest {
+
+    private static final String NAME = "orders.state";
+
+    @TempDir
+    Path directory;
+
+    private final List<String> records = new ArrayList<>();
+
+    private RecordFile file() {
+        return new RecordFile(new FileDisk(directory, Runnable::run), NAME);
+    }
+
+    private static byte[] bytes(final String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The bytes of a file with four records, up to the end of its end mark. */
+    private byte[] written() throws IOException {
+        final RecordFile file = file();
+        file.replace(List.of(bytes("label"), bytes("")));
+        file.append(bytes("first"));
+        file.append(bytes("second"));
+        file.close();
+        return Arrays.copyOf(
+                onDisk(), RecordFormat.FILE_HEADER_BYTES + 5 * RecordFormat.HEADER_BYTES + "labelfirstsecond".length());
+    }
+
+    private byte[] onDisk() throws IOException {
+        return Files.readAllBytes(directory.resolve(NAME));
+    }
+
+    private RecordFile.Found read(final byte[] content) throws IOException {
+        Files.write(directory.resolve(NAME), content);
+        records.clear();
+        final RecordFile file = file();
+        try {
+            return file.read(record -> records.add(new String(record, StandardCharsets.UTF_8)));
+        } finally {
+            file.close();
+        }
+    }
+
+    @Test
+    void shouldReadWhatWasWrittenAndKeepItFromOtherUsers() throws IOException {
+        assertThat(file().read(record -> {}).condition()).isEqualTo(Condition.ABSENT);
+        written();
+
+        assertThat(read(onDisk()).condition()).isEqualTo(Condition.INTACT);
+        assertThat(records).containsExactly("label", "", "first", "second");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(NAME))))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void shouldFindDamageAtEachByteThatWasSynced() throws IOException {
+        final byte[] intact = written();
+        for (int offset = 0; offset < intact.length - RecordFormat.HEADER_BYTES; offset++) {
+            final byte[] damaged = intact.clone();
+            damaged[offset] ^= 1;
+
+            assertThat(read(damaged).condition()).as("byte %d", offset).isEqualTo(Condition.DAMAGED);
+            assertThat(records).isEqualTo(List.of("label", "", "first").subList(0, records.size()));
+        }
+    }
+
+    @Test
+    void shouldCutOffALastRecordThatIsTornAtAnyByte() throws IOException {
+        final byte[] intact = written();
+        final int end = intact.length - RecordFormat.HEADER_BYTES;
+        for (int length = end - "second".length() - RecordFormat.HEADER_BYTES + 1; length < end; length++) {
+            assertThat(read(Arrays.copyOf(intact, length)).condition()).isEqualTo(Condition.TORN);
+
+            final RecordFile file = file();
+            file.read(record -> {});
+            file.append(bytes("3"));
+            file.close();
+
+            assertThat(read(onDisk()).condition()).isEqualTo(Condition.INTACT);
+            assertThat(records).containsExactly("label", "", "first", "3");
+        }
+    }
+
+    @Test
+    void shouldNotTakeAnIncompleteSnapshotForATornWrite() throws IOException {
+        assertThat(read(Arrays.copyOf(written(), 50)))
+                .isEqualTo(
+                        new RecordFile.Found(Condition.DAMAGED, "the record at byte 49 does not match its checksum"));
+        assertThat(read(new byte[0]).condition()).isEqualTo(Condition.DAMAGED);
+    }
+
+    @Test
+    void shouldFindDamageFarBeforeTheNextRecord() throws IOException {
+        final RecordFile file = file();
+        file.replace(List.of(bytes("label")));
+        file.append(bytes("long".repeat(200_000)));
+        file.close();
+        final byte[] content = onDisk();
+        assertThat(read(content).condition()).isEqualTo(Condition.INTACT);
+
+        Arrays.fill(content, 49, 600_000, (byte) 0);
+
+        assertThat(read(content).condition()).isEqualTo(Condition.DAMAGED);
+    }
+
+    @Test
+    void shouldKeepADamagedFileBesideItsSuccessor() throws IOException {
+        Files.writeString(directory.resolve(NAME), "something else");
+        final RecordFile file = file();
+        file.read(record -> {});
+
+        file.replace(List.of(bytes("new")));
+        file.replace(List.of(bytes("newer")));
+        file.close();
+
+        assertThat(directory.resolve(NAME + ".damaged")).hasContent("something else");
+        assertThat(read(onDisk()).condition()).isEqualTo(Condition.INTACT);
+    }
+
+    @Test
+    void shouldRefuseTheFormatOfALaterBuild() {
+        assertThatThrownBy(() -> read(new RecordFormat(2, 0, 0).fileHeader()))
+                .hasMessageContaining("format is 2, must be 1");
+    }
+
+    @Test
+    void shouldNameFilesWithinTheirDirectory() {
+        assertThat(RecordFiles.nameOf("../" + "ä".repeat(300))).matches("_\\._{158}-\\p{XDigit}{8}\\.state");
+        assertThat(RecordFiles.nameOf("a/b")).isNotEqualToIgnoringCase(RecordFiles.nameOf("A:b"));
+    }
+
+    @Test
+    void shouldGiveAFileToOneUserAtATime() {
+        final RecordFiles files = new RecordFiles();
+        final RecordFiles.Turn first = files.take("orders");
+        final CompletionStage<String> ofFirst = first.submit(RecordFile::toString);
+        final CompletionStage<String> ofSecond = files.take("orders").submit(RecordFile::toString);
+        assertThat(ofFirst).isNotDone();
+
+        files.mount(new FileDisk(directory, Runnable::run));
+        assertThat(ofFirst).isCompleted();
+        assertThat(ofSecond).isNotDone();
+
+        first.close();
+        assertThat(ofSecond).isCompleted();
+    }
+}
