@@ -8,7 +8,7 @@ import io.totemic.annotation.InternalApi;
 
 /**
  * Persists what a node must remember of its replicas of state machines: that a state existed (its life), and the last
- * ring on which it was in force on this node. The state itself is only in memory. These records distinguish a first
+ * ring on which it was in force on this node. These records distinguish a first
  * start from a loss of state, and an outdated state from the most recent one.
  */
 @InternalApi

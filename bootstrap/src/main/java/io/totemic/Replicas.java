@@ -5,7 +5,13 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeConfig;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.storage.FileDisk;
+import io.totemic.storage.RecordFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -81,16 +87,20 @@ public final class Replicas {
 
     private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
     private final Set<ActorRef<Command>> singletons = ConcurrentHashMap.newKeySet();
-    private final Collection<String> expected = new ConcurrentLinkedQueue<>();
+    private final Set<String> expected = ConcurrentHashMap.newKeySet();
     private final AtomicLong numbers = new AtomicLong();
+    private final RecordFiles files = new RecordFiles();
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
     private volatile Runnable onMissing = () -> {};
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
-    void open(final LifeStore newLives, final NodeSet newConfigured) {
-        lives = newLives;
-        configured = newConfigured;
+    void open(final ClusterConfig config, final NodeId self, final Executor blocking) {
+        final Path directory = StateDirectory.of(config, self);
+        lives = new FileLifeStore(directory, self, blocking);
+        configured = NodeSet.copyOf(
+                config.nodeList().nodes().stream().map(NodeConfig::nodeId).toList());
+        files.mount(new FileDisk(directory.resolve("replicas_" + self), blocking));
     }
 
     /** Sets what to run when replicas cannot decide without absent nodes. */
@@ -112,13 +122,13 @@ public final class Replicas {
     @InternalApi
     public static Replicas of(final LifeStore lives, final NodeSet configured) {
         final Replicas replicas = new Replicas();
-        replicas.open(lives, configured);
+        replicas.lives = lives;
+        replicas.configured = configured;
         return replicas;
     }
 
     /** The status of all replicas, sorted by group. */
     public List<Status> status() {
-        // Read first, because a replica registers before it ceases to be expected.
         final Set<String> absent = new TreeSet<>(expected);
         final List<Status> all = new ArrayList<>();
         registrations.values().forEach(registration -> all.add(registration.status));
@@ -191,13 +201,7 @@ public final class Replicas {
         expected.add(group);
     }
 
-    /** Undoes one call of {@link #expect}. */
-    @InternalApi
-    public void expectNoLonger(final String group) {
-        expected.remove(group);
-    }
-
-    /** Registers a replica that has joined its group. */
+    /** Registers a replica that has started. */
     @InternalApi
     public Registration register(final String group, final ActorRef<Command> replica) {
         final Registration registration = new Registration(numbers.incrementAndGet(), group, replica);
@@ -209,6 +213,12 @@ public final class Replicas {
     @InternalApi
     public LifeStore lives() {
         return lives;
+    }
+
+    /** The files of the durable replicas on this node. */
+    @InternalApi
+    public RecordFiles files() {
+        return files;
     }
 
     /** The configured nodes of the cluster. */

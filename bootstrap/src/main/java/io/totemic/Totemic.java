@@ -9,7 +9,6 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
-import io.totemic.config.NodeConfig;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.discovery.DiscoveryActor;
@@ -18,7 +17,6 @@ import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.membership.FileRingIdStore;
 import io.totemic.protocol.NodeId;
-import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
@@ -308,11 +306,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
         final FileRingIdStore store = new FileRingIdStore(
                 StateDirectory.of(config, self), self, blocking, () -> System.currentTimeMillis() - FIRST_DAY_MS);
-        replicas.open(
-                new FileLifeStore(StateDirectory.of(config, self), self, blocking),
-                NodeSet.copyOf(config.nodeList().nodes().stream()
-                        .map(NodeConfig::nodeId)
-                        .toList()));
+        replicas.open(config, self, blocking);
         final FileKeyStore keyStore = new FileKeyStore(
                 StateDirectory.of(config, self), config.protection().key(), blocking);
         final NodeSettings settings = protect(

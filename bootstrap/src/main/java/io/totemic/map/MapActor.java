@@ -31,7 +31,6 @@ import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
-import io.totemic.replicated.ReplicationSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -74,8 +73,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                         node,
                         ReplicatedMap.GROUP_PREFIX + name,
                         new MapMachine(),
-                        ReplicationSettings.of(MapCodecs.COMMANDS, MapCodecs.STATES)
-                                .withNewLife(settings.newLife()),
+                        settings.replication(),
                         MapCodecs.RESULTS,
                         settings.patience()),
                 "replica");

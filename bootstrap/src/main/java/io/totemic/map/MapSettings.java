@@ -6,6 +6,9 @@ package io.totemic.map;
 
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapState;
+import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.util.Objects;
@@ -27,33 +30,37 @@ public final class MapSettings<K, V> {
     /** Longer than a rolling restart or a healing partition interrupts a cluster with the default settings. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    private static final ReplicationSettings<MapState, MapCommand> IN_MEMORY =
+            ReplicationSettings.of(MapCodecs.COMMANDS, MapCodecs.STATES);
+
     private final Function<TotemicNode, PayloadCodec<K>> keys;
     private final Function<TotemicNode, PayloadCodec<V>> values;
     private final long limitBytes;
     private final Duration patience;
-    private final NewLife newLife;
+    private final ReplicationSettings<MapState, MapCommand> replication;
 
     private MapSettings(
             final Function<TotemicNode, PayloadCodec<K>> keys,
             final Function<TotemicNode, PayloadCodec<V>> values,
             final long limitBytes,
             final Duration patience,
-            final NewLife newLife) {
+            final ReplicationSettings<MapState, MapCommand> replication) {
         this.keys = keys;
         this.values = values;
         this.limitBytes = limitBytes;
         this.patience = Objects.requireNonNull(patience, "patience");
-        this.newLife = newLife;
+        this.replication = replication;
     }
 
     /** Keys and values that are serialised like messages of a group; see {@link TotemicNode#codecOf}. */
     public static <K, V> MapSettings<K, V> of(final Class<K> keys, final Class<V> values) {
-        return new MapSettings<>(node -> node.codecOf(keys), node -> node.codecOf(values), LIMIT_BYTES, PATIENCE, null);
+        return new MapSettings<>(
+                node -> node.codecOf(keys), node -> node.codecOf(values), LIMIT_BYTES, PATIENCE, IN_MEMORY);
     }
 
     /** Keys and values with these codecs. */
     public static <K, V> MapSettings<K, V> of(final PayloadCodec<K> keys, final PayloadCodec<V> values) {
-        return new MapSettings<>(node -> keys, node -> values, LIMIT_BYTES, PATIENCE, null);
+        return new MapSettings<>(node -> keys, node -> values, LIMIT_BYTES, PATIENCE, IN_MEMORY);
     }
 
     /**
@@ -66,7 +73,7 @@ public final class MapSettings<K, V> {
         if (bytes < 1 || bytes > LIMIT_MOST_BYTES) {
             throw new IllegalArgumentException("limitBytes is " + bytes + ", must be 1.." + LIMIT_MOST_BYTES);
         }
-        return new MapSettings<>(keys, values, bytes, patience, newLife);
+        return new MapSettings<>(keys, values, bytes, patience, replication);
     }
 
     /**
@@ -74,7 +81,7 @@ public final class MapSettings<K, V> {
      * default.
      */
     public MapSettings<K, V> withPatience(final Duration atMost) {
-        return new MapSettings<>(keys, values, limitBytes, atMost, newLife);
+        return new MapSettings<>(keys, values, limitBytes, atMost, replication);
     }
 
     /**
@@ -82,7 +89,20 @@ public final class MapSettings<K, V> {
      * {@code totemic.replicas.new-life}.
      */
     public MapSettings<K, V> withNewLife(final NewLife when) {
-        return new MapSettings<>(keys, values, limitBytes, patience, when);
+        return new MapSettings<>(keys, values, limitBytes, patience, replication.withNewLife(when));
+    }
+
+    /**
+     * A copy for a map that survives the end of all nodes: a write is answered when more than half of them have it on
+     * disk. See {@link ReplicationSettings#durable()}.
+     */
+    public MapSettings<K, V> durable() {
+        return new MapSettings<>(keys, values, limitBytes, patience, replication.durable());
+    }
+
+    /** The same, with another length of the log; see {@link ReplicationSettings#durable(long)}. */
+    public MapSettings<K, V> durable(final long logBytes) {
+        return new MapSettings<>(keys, values, limitBytes, patience, replication.durable(logBytes));
     }
 
     PayloadCodec<K> keys(final TotemicNode node) {
@@ -101,7 +121,7 @@ public final class MapSettings<K, V> {
         return patience;
     }
 
-    NewLife newLife() {
-        return newLife;
+    ReplicationSettings<MapState, MapCommand> replication() {
+        return replication;
     }
 }

@@ -17,6 +17,11 @@ final class Reasons {
             "the cluster has no quorum provider, so each part of a partition would continue by itself: set provider:"
                     + " corosync_votequorum in section quorum";
 
+    static final String NOT_DURABLE_YET =
+            "the state is in memory only, until all nodes run a build and settings that make it durable";
+    static final String NOT_STORED_HERE = "the state is durable, but this replica is not set to store it";
+    static final String DISKS_BEHIND = "too many commands are already waiting for the disks of a majority";
+
     private final String group;
     private final NodeSet configured;
     private final int waitingBytesMax;
@@ -41,7 +46,10 @@ final class Reasons {
     String ofStanding(final Replica core) {
         return switch (core.standing()) {
             case SERVING -> "";
-            case CATCHING_UP -> "the replicas are agreeing on the most recent state, or it is being transferred";
+            case CATCHING_UP ->
+                core.isBesideOlderBuild()
+                        ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
+                        : "the replicas are agreeing on the most recent state, or it is being transferred";
             case FORGOTTEN -> of(core.shortage());
             case SUSPENDED -> {
                 if (!core.hasProvider()) {
@@ -59,6 +67,16 @@ final class Reasons {
             return "the ring is changing";
         }
         final String begin = "; to continue without it, call Replicas.begin(\"" + group + "\") on one node";
+        if (shortage.missingDisks() > 0) {
+            return "the state is durable, and needs durable replicas on more than half of the nodes: "
+                    + shortage.missingDisks() + " more";
+        }
+        if (shortage.isLost() && shortage.isDurable()) {
+            return (shortage.forgotten().isEmpty()
+                            ? "nodes were removed"
+                            : has(shortage.forgotten()) + " no intact file")
+                    + ", so the most recent state may be lost" + begin;
+        }
         if (shortage.isLost()) {
             return (shortage.knowing().isEmpty()
                             ? "all replicas were restarted, so the state is lost"

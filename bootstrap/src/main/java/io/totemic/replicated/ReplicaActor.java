@@ -17,6 +17,7 @@ import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
+import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
@@ -31,6 +32,8 @@ import io.totemic.replicated.ReplicatedStateMachine.SubscriberEnded;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicatedStateMachine.WriteAgain;
+import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.NewLife;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
@@ -38,21 +41,23 @@ import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Shortage;
 import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.Version;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** A replica that has joined its group: keeps the state, and applies the effects of {@link Replica}. */
 final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> implements ReplicaEffect.Handler {
@@ -62,23 +67,26 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     /** A hand-over that takes longer is logged. */
     private static final Duration HAND_OVER_REPORTED_AFTER = Duration.ofMillis(500);
 
+    private static final Duration WRITTEN_AGAIN_AFTER = Duration.ofSeconds(2);
+
     private final TimerScheduler<Command<S, C, R>> timers;
     private final ByteGroup group;
     private final LifeStore lives;
-    private final Replicas replicas;
-    private final Replicas.Registration registration;
+    private final StartingReplica.Resources resources;
     private final StateMachine<S, C, R> machine;
     private final ReplicationSettings<S, C> settings;
     private final Duration handOver;
     private final Reasons reasons;
     private final Replica core;
     private final Effects<ReplicaEffect> effects = new Effects<>();
-    private final TreeMap<Long, ActorRef<Answer<R>>> executing = new TreeMap<>();
-    private final TreeMap<Long, ActorRef<Answer<S>>> reading = new TreeMap<>();
+    private final Clients<S, R> clients;
     private final List<ActorRef<View<S>>> subscribers = new ArrayList<>();
     private final List<CompletableFuture<Done>> awaitingDeparture = new ArrayList<>();
+
+    /** Null if this replica stores nothing. */
+    private final StateLog<S> log;
+
     private S state;
-    private Place place = Place.NONE;
     private byte[] snapshotTaken;
     private boolean hasChanged;
 
@@ -86,17 +94,18 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             final ActorContext<Command<S, C, R>> context,
             final TimerScheduler<Command<S, C, R>> timers,
             final ByteGroup group,
-            final Replicas replicas,
+            final StartingReplica.Resources resources,
             final StateMachine<S, C, R> machine,
-            final ReplicationSettings<S, C> settings) {
+            final ReplicationSettings<S, C> settings,
+            final LogReplay.Loaded<S> loaded) {
         super(context);
         this.timers = timers;
         this.group = group;
         this.machine = machine;
         this.settings = settings;
+        this.resources = resources;
+        final Replicas replicas = resources.replicas();
         lives = replicas.lives();
-        this.replicas = replicas;
-        registration = replicas.register(group.name(), context.messageAdapter(Replicas.Command.class, OfNode::new));
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
         handOver = settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver();
         final NewLife newLife =
@@ -110,32 +119,37 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         settings.chunkBytes(),
                         settings.waitingBytesMax(),
                         settings.heldBackBytesMax(),
-                        newLife,
+                        // A durable state is never given up just because some of its replicas are away.
+                        settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
                         replicas.configured().size() == 1),
                 stored.number(),
-                stored.ringSeq());
-        state = machine.initialState();
+                stored.ringSeq(),
+                loaded == null ? null : loaded.recovered());
+        log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded);
+        state = loaded == null ? machine.initialState() : loaded.state();
+        clients = new Clients<>(state, core.version().isKnown() ? placeOf(core.version()) : Place.NONE);
     }
 
     @Override
     public Receive<Command<S, C, R>> createReceive() {
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
-                .onSignal(PostStop.class, signal -> {
-                    registration.close();
-                    completeDeparture();
-                    return this;
-                })
+                .onSignal(PostStop.class, signal -> onEnd())
+                .onSignal(PreRestart.class, signal -> onEnd())
                 .build();
+    }
+
+    private Behavior<Command<S, C, R>> onEnd() {
+        resources.close();
+        completeDeparture();
+        return this;
     }
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         if (message instanceof Execute<S, C, R> execute) {
             onExecute(execute);
         } else if (message instanceof ReadOrdered<S, C, R> read) {
-            final long request = core.nextRequest();
-            reading.put(request, read.replyTo());
-            core.onReadOrdered(request, effects);
+            onRead(read);
         } else if (message instanceof ReadLocal<S, C, R> read) {
             read.replyTo().tell(view());
         } else if (message instanceof Subscribe<S, C, R> subscribe) {
@@ -152,6 +166,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             core.onChangeOver(over.number(), effects);
         } else if (message instanceof LifeStored<S, C, R> stored) {
             core.onLifeStored(stored.life(), effects);
+        } else if (message instanceof FileWritten<S, C, R> written) {
+            onFileWritten(written.written(), written.failure());
+        } else if (message instanceof WriteAgain<S, C, R>) {
+            log.resume();
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof HandOverDue<S, C, R> due) {
@@ -161,6 +179,25 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         }
         applyEffects();
         return this;
+    }
+
+    private void onFileWritten(final StateLog.Written written, final Throwable failure) {
+        if (failure == null) {
+            log.onWritten(written);
+            core.onStored(written.version(), effects);
+        } else if (failure instanceof IOException refused) {
+            log.onFailed(refused);
+            timers.startSingleTimer(new WriteAgain<>(), WRITTEN_AGAIN_AFTER);
+        } else {
+            throw new IllegalStateException("the state of " + group.name() + " cannot be stored", failure);
+        }
+        reportStatus();
+    }
+
+    /** A node whose disk fails is not ready: a rolling update must not take another one away. */
+    private void reportStatus() {
+        final String reason = log == null || log.trouble().isEmpty() ? reasons.ofStanding(core) : log.trouble();
+        resources.registration().status(reason.isEmpty(), reason);
     }
 
     private void onNode(final Replicas.Command command) {
@@ -193,7 +230,25 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         awaitingDeparture.clear();
     }
 
+    private boolean areDisksBehind() {
+        return clients.unconfirmedBytes() > settings.waitingBytesMax();
+    }
+
+    private void onRead(final ReadOrdered<S, C, R> read) {
+        if (areDisksBehind()) {
+            read.replyTo().tell(new TryAgain<>(Reasons.DISKS_BEHIND));
+            return;
+        }
+        final long request = core.nextRequest();
+        clients.addRead(request, read.replyTo());
+        core.onReadOrdered(request, effects);
+    }
+
     private void onExecute(final Execute<S, C, R> execute) {
+        if (areDisksBehind()) {
+            execute.replyTo().tell(new TryAgain<>(Reasons.DISKS_BEHIND));
+            return;
+        }
         final byte[] command;
         try {
             command = settings.commands().encode(execute.command());
@@ -208,7 +263,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             return;
         }
         final long request = core.nextRequest();
-        executing.put(request, execute.replyTo());
+        clients.addCommand(request, execute.replyTo());
         core.onExecute(request, command, effects);
     }
 
@@ -233,6 +288,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             core.onSnapshotTaken(snapshot, effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
+        if (log != null && log.isWriteDue()) {
+            getContext().pipeToSelf(log.write(state), FileWritten::new);
+        }
         if (hasChanged) {
             hasChanged = false;
             subscribers.forEach(subscriber -> subscriber.tell(view()));
@@ -240,7 +298,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private View<S> view() {
-        return new View<>(state, place, roleOf(core), core.ring(), group.self());
+        return new View<>(clients.state(), clients.place(), roleOf(core), core.ring(), group.self());
     }
 
     private static Role roleOf(final Replica core) {
@@ -264,43 +322,65 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void apply(final ReplicaEffect.Apply effect) {
-        final StateMachine.Applied<S, R> applied = machine.apply(
-                state, settings.commands().decode(effect.command()), effect.sender(), goTo(effect.version()));
+        final Place place = placeOf(effect.version());
+        final StateMachine.Applied<S, R> applied =
+                machine.apply(state, settings.commands().decode(effect.command()), effect.sender(), place);
         state = applied.state();
-        if (effect.ownRequest() != 0) {
-            executing
-                    .remove(effect.ownRequest())
-                    .tell(
-                            effect.isCertain()
-                                    ? new ReplicatedStateMachine.Done<>(applied.result(), place)
-                                    : new Unknown<>());
+        store(new LogEntry.Executed(effect.version(), effect.sender(), effect.command()));
+        clients.onApplied(
+                state, place, effect.isCertain() ? effect.ownRequest() : 0, applied.result(), effect.command().length);
+        if (!effect.isCertain()) {
+            clients.answer(effect.ownRequest(), new Unknown<>(), new Unknown<>());
         }
     }
 
-    private Place goTo(final Version version) {
-        place = new Place(version.life(), version.index());
-        hasChanged = true;
-        return place;
+    private static Place placeOf(final Version version) {
+        return new Place(version.life(), version.index());
+    }
+
+    /** After it was applied, so that a command at which the state machine fails does not fail each start too. */
+    private void store(final LogEntry entry) {
+        if (!clients.isDurable()) {
+            hasChanged = true;
+        } else if (log != null) {
+            log.add(entry);
+        }
     }
 
     @Override
     public void retain(final ReplicaEffect.Retain effect) {
-        state = machine.retain(state, effect.stayed(), goTo(effect.version()));
+        if (effect.durableReplicas() > 0) {
+            clients.becomeDurable();
+        }
+        if (clients.isDurable() != settings.isDurable()) {
+            REPLICA.warn(
+                    "{}: {}", group.name(), settings.isDurable() ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
+        }
+        final Place place = placeOf(effect.version());
+        state = machine.retain(state, effect.stayed(), place);
+        store(new LogEntry.Agreed(effect.version(), effect.durableReplicas(), effect.stayed()));
+        clients.onApplied(state, place, 0, null, 0);
+    }
+
+    @Override
+    public void confirm(final ReplicaEffect.Confirm effect) {
+        clients.confirm(effect.index());
+        hasChanged = true;
+    }
+
+    @Override
+    public void abandon(final ReplicaEffect.Abandon effect) {
+        clients.abandon(refusal(ReplicaEffect.Refusal.RING_CHANGED));
     }
 
     @Override
     public void read(final ReplicaEffect.Read effect) {
-        reading.remove(effect.ownRequest()).tell(new ReplicatedStateMachine.Done<>(state, place));
+        clients.onRead(effect.ownRequest());
     }
 
     @Override
     public void refuse(final ReplicaEffect.Refuse effect) {
-        final ActorRef<Answer<R>> client = executing.remove(effect.ownRequest());
-        if (client != null) {
-            client.tell(refusal(effect.refusal()));
-        } else {
-            reading.remove(effect.ownRequest()).tell(refusal(effect.refusal()));
-        }
+        clients.answer(effect.ownRequest(), refusal(effect.refusal()), refusal(effect.refusal()));
     }
 
     private <T> Answer<T> refusal(final ReplicaEffect.Refusal refusal) {
@@ -319,18 +399,29 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void installSnapshot(final ReplicaEffect.InstallSnapshot effect) {
-        state = settings.states().decode(effect.snapshot());
+        replaceState(settings.states().decode(effect.snapshot()));
     }
 
     @Override
     public void forget(final ReplicaEffect.Forget effect) {
-        state = machine.initialState();
+        replaceState(machine.initialState());
+    }
+
+    private void replaceState(final S other) {
+        state = other;
+        if (log != null) {
+            log.startOver();
+        }
     }
 
     @Override
     public void beginLife(final ReplicaEffect.BeginLife effect) {
         final Shortage had = effect.shortage();
-        if (had.isLost()) {
+        if (had.isLost() && had.isDurable()) {
+            REPLICA.warn(
+                    "{}: a new life begins from what can be read on the disks, what was done after that is lost",
+                    group.name());
+        } else if (had.isLost()) {
             REPLICA.warn(
                     "{}: a new life begins {}, what was done after that is lost",
                     group.name(),
@@ -364,13 +455,15 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     public void standingChanged(final ReplicaEffect.StandingChanged effect) {
         hasChanged = true;
         final String reason = reasons.ofStanding(core);
-        registration.status(effect.standing() == Standing.SERVING, reason);
+        reportStatus();
         switch (effect.standing()) {
             case SERVING -> REPLICA.info("{}: serving on ring {}", group.name(), core.ring());
-            case CATCHING_UP -> REPLICA.debug("{}: catching up, {}", group.name(), reason);
+            case CATCHING_UP ->
+                REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
+                        .log("{}: catching up, {}", group.name(), reason);
             case FORGOTTEN -> {
                 REPLICA.warn("{}: refusing commands, {}", group.name(), reason);
-                replicas.missing();
+                resources.replicas().missing();
             }
             case SUSPENDED -> REPLICA.info("{}: suspended, {}", group.name(), reason);
         }

@@ -12,10 +12,10 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.storage.RecordFiles;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 
 /**
  * A replica of a {@link StateMachine}. Spawn one on each node, with the same group name.
@@ -31,12 +31,14 @@ import org.apache.pekko.actor.typed.javadsl.StashBuffer;
  *   <li>A replica that starts or returns receives the state. The others continue meanwhile if a majority has it.
  * </ul>
  *
- * <p>The state is kept in memory. It survives the crash of any minority, and a restart of all nodes one after the
- * other: a node that leaves waits until others have the state. If an absent replica may have a more recent state, the
- * others refuse commands ({@link Role#FORGOTTEN}) until all replicas are present. If the whole state is lost, an
- * operator must allow a new start with {@link io.totemic.Replicas#begin}, or in advance with
- * {@code totemic.replicas.new-life}. At the very first start nothing is executed until all replicas have been present
- * once.
+ * <p>By default the state is kept in memory only. It survives the crash of any minority, and a restart of all nodes one
+ * after the other: a node that leaves waits until others have the state. If an absent replica may have a more recent
+ * state, the others refuse commands ({@link Role#FORGOTTEN}) until all replicas are present. If the whole state is
+ * lost, an operator must allow a new start with {@link io.totemic.Replicas#begin}, or in advance with {@code
+ * totemic.replicas.new-life}. At the very first start nothing is executed until all replicas have been present once.
+ *
+ * <p>With {@link ReplicationSettings#durable()}, a command is answered when it is on the disks of more than half of the
+ * replicas. The guarantees then also hold if all nodes fail at once, and a minority of them loses its files.
  *
  * <p>Without a quorum provider, in a cluster of more than one node, every command is answered with {@link Refused}.
  *
@@ -48,9 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.StashBuffer;
  */
 public final class ReplicatedStateMachine {
 
-    private static final int MESSAGES_BEFORE_JOINED_MAX = 10_000;
-    private static final String NOT_JOINED =
-            "the replica has not joined its group yet, and too many commands are waiting for that";
+    private static final int MESSAGES_BEFORE_JOINED_MAX = 20_000;
 
     private ReplicatedStateMachine() {}
 
@@ -89,6 +89,13 @@ public final class ReplicatedStateMachine {
     record OfNode<S, C, R>(Replicas.Command command) implements Command<S, C, R> {}
 
     record LifeStored<S, C, R>(long life) implements Command<S, C, R> {}
+
+    record FileRead<S, C, R>(RecordFiles.Turn turn, LogReplay.Loaded<S> loaded, Throwable failure)
+            implements Command<S, C, R> {}
+
+    record FileWritten<S, C, R>(StateLog.Written written, Throwable failure) implements Command<S, C, R> {}
+
+    record WriteAgain<S, C, R>() implements Command<S, C, R> {}
 
     record HandOverDue<S, C, R>(boolean isOver) implements Command<S, C, R> {}
 
@@ -183,49 +190,8 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
-        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> {
-            node.replicas().expect(group);
-            context.pipeToSelf(
-                    node.joinBytes(
-                            group,
-                            context.messageAdapter(MemberEvent.class, EventReceived::new),
-                            settings.windowBytes()),
-                    (joined, failure) -> {
-                        if (failure != null) {
-                            throw new IllegalStateException("cannot join group " + group, failure);
-                        }
-                        return new Joined<>(joined);
-                    });
-            return Behaviors.receive(
-                    (same, message) -> {
-                        if (message instanceof Joined<S, C, R> joined) {
-                            return Behaviors.withTimers(timers -> {
-                                final Behavior<Command<S, C, R>> replica = new ReplicaActor<>(
-                                        context, timers, joined.group, node.replicas(), machine, settings);
-                                node.replicas().expectNoLonger(group);
-                                return early.unstashAll(replica);
-                            });
-                        }
-                        return beforeJoined(message, early);
-                    },
-                    (same, stoppedOrRestarted) -> {
-                        node.replicas().expectNoLonger(group);
-                        return Behaviors.same();
-                    });
-        })));
-    }
-
-    private static <S, C, R> Behavior<Command<S, C, R>> beforeJoined(
-            final Command<S, C, R> message, final StashBuffer<Command<S, C, R>> early) {
-        if (!early.isFull()) {
-            early.stash(message);
-        } else if (message instanceof Execute<S, C, R> execute) {
-            execute.replyTo.tell(new TryAgain<>(NOT_JOINED));
-        } else if (message instanceof ReadOrdered<S, C, R> read) {
-            read.replyTo.tell(new TryAgain<>(NOT_JOINED));
-        } else {
-            throw new IllegalStateException("more than " + MESSAGES_BEFORE_JOINED_MAX + " messages before the join");
-        }
-        return Behaviors.same();
+        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withStash(
+                MESSAGES_BEFORE_JOINED_MAX,
+                early -> new StartingReplica<>(context, early, node, group, machine, settings).start())));
     }
 }

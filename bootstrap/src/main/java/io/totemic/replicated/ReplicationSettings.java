@@ -27,6 +27,7 @@ import java.time.Duration;
  *     {@code totemic.replicas.new-life}
  * @param handOver maximum time for which a node that leaves waits until others have the state; null for the value of
  *     {@code totemic.replicas.hand-over}
+ * @param logBytes 0 for a state that is in memory only; otherwise see {@link #durable(long)}
  */
 public record ReplicationSettings<S, C>(
         PayloadCodec<C> commands,
@@ -37,9 +38,34 @@ public record ReplicationSettings<S, C>(
         int heldBackBytesMax,
         int windowBytes,
         NewLife newLife,
-        Duration handOver) {
+        Duration handOver,
+        long logBytes) {
 
     private static final int MEBIBYTE = 1024 * 1024;
+
+    /** For a state that is in memory only. */
+    public ReplicationSettings(
+            final PayloadCodec<C> commands,
+            final PayloadCodec<S> states,
+            final int replicas,
+            final int chunkBytes,
+            final int waitingBytesMax,
+            final int heldBackBytesMax,
+            final int windowBytes,
+            final NewLife newLife,
+            final Duration handOver) {
+        this(
+                commands,
+                states,
+                replicas,
+                chunkBytes,
+                waitingBytesMax,
+                heldBackBytesMax,
+                windowBytes,
+                newLife,
+                handOver,
+                0);
+    }
 
     /** With the values that are configured under {@code totemic.replicas}. */
     public ReplicationSettings(
@@ -60,22 +86,49 @@ public record ReplicationSettings<S, C>(
 
     /** A copy with another number of replicas. */
     public ReplicationSettings<S, C> withReplicas(final int newReplicas) {
-        return with(newReplicas, chunkBytes, newLife, handOver);
+        return with(newReplicas, chunkBytes, newLife, handOver, logBytes);
     }
 
     /** A copy with another length of the chunks. */
     public ReplicationSettings<S, C> withChunkBytes(final int newChunkBytes) {
-        return with(replicas, newChunkBytes, newLife, handOver);
+        return with(replicas, newChunkBytes, newLife, handOver, logBytes);
     }
 
     /** A copy with another behaviour if the most recent state may be lost. */
     public ReplicationSettings<S, C> withNewLife(final NewLife when) {
-        return with(replicas, chunkBytes, when, handOver);
+        return with(replicas, chunkBytes, when, handOver, logBytes);
     }
 
     /** A copy with another time limit for the hand-over of a node that leaves. */
     public ReplicationSettings<S, C> withHandOver(final Duration atMost) {
-        return with(replicas, chunkBytes, newLife, atMost);
+        return with(replicas, chunkBytes, newLife, atMost, logBytes);
+    }
+
+    /**
+     * A copy for a state that survives the end of all nodes: a command is answered when more than half of the replicas
+     * have it on disk, in the state directories of their nodes. A running cluster can change to this node by node; its
+     * state is durable from when all its present replicas are set so.
+     */
+    public ReplicationSettings<S, C> durable() {
+        return durable(8L * MEBIBYTE);
+    }
+
+    /**
+     * Like {@link #durable()}, with another length than 8 MiB that the log of commands reaches at least before a
+     * snapshot replaces it. A longer log means fewer snapshots and a slower start.
+     *
+     * @throws IllegalArgumentException unless it is positive
+     */
+    public ReplicationSettings<S, C> durable(final long newLogBytes) {
+        if (newLogBytes < 1) {
+            throw new IllegalArgumentException("logBytes is " + newLogBytes + ", must be at least 1");
+        }
+        return with(replicas, chunkBytes, newLife, handOver, newLogBytes);
+    }
+
+    /** Whether the state is kept on disk too. */
+    public boolean isDurable() {
+        return logBytes > 0;
     }
 
     /** A copy for other commands and states. */
@@ -89,11 +142,16 @@ public record ReplicationSettings<S, C>(
                 heldBackBytesMax,
                 windowBytes,
                 newLife,
-                handOver);
+                handOver,
+                logBytes);
     }
 
     private ReplicationSettings<S, C> with(
-            final int newReplicas, final int newChunkBytes, final NewLife when, final Duration atMost) {
+            final int newReplicas,
+            final int newChunkBytes,
+            final NewLife when,
+            final Duration atMost,
+            final long newLogBytes) {
         return new ReplicationSettings<>(
                 commands,
                 states,
@@ -103,6 +161,7 @@ public record ReplicationSettings<S, C>(
                 heldBackBytesMax,
                 windowBytes,
                 when,
-                atMost);
+                atMost,
+                newLogBytes);
     }
 }

@@ -32,7 +32,10 @@ public enum Capability {
     ROSTERS(4),
 
     /** A node takes over the nodelist of the ring if it was away while that was changed. */
-    NODELISTS(5);
+    NODELISTS(5),
+
+    /** Replicas of a durable state report where their state comes from, and what is on their disks. */
+    DURABLE_STATE(6);
 
     private final int number;
 

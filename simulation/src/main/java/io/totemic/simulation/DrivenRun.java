@@ -170,6 +170,16 @@ public final class DrivenRun {
         }
     }
 
+    /** Changes a byte in each file of the durable replicas of this node. */
+    public void damageDurableState(final NodeId node) {
+        nodes.replicaFiles(node).damage();
+    }
+
+    /** Lets the writes of the durable replicas of this node fail until {@link #heal}. */
+    public void failDurableWrites(final NodeId node) {
+        nodes.replicaFiles(node).fail(true);
+    }
+
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public void heal() {
         nodes.heal();

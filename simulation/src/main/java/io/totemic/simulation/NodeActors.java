@@ -71,6 +71,7 @@ final class NodeActors {
         final CompletableFuture<NodeGuardian.ProtocolActors> doors =
                 node.protocolActors().thenApply(this::doors);
         final Replicas replicas = Replicas.of(node.lives(), configured);
+        replicas.files().mount(node.replicaFiles());
         if (hasOwnSystem) {
             own = system.create("node-" + self, new Totemic.Setup(self, doors, node.terminated(), replicas));
             tasks.own(node, own);

@@ -11,14 +11,16 @@ import io.totemic.quorum.ExpectedVotesStore;
 import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
+import io.totemic.storage.Disk;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The files of one node, which outlive its incarnations: the ring id, the expected votes, and the lives of state
- * machines. As in production, a write may overtake another, and the slower one does not bring back an older ring id.
+ * The files of one node, which outlive its incarnations: the ring id, the expected votes, and the lives and files of
+ * state machines. As in production, a write may overtake another, and the slower one does not bring back an older ring
+ * id.
  */
 final class SimulatedDisk {
 
@@ -33,6 +35,7 @@ final class SimulatedDisk {
     private static final int SLOW_WRITES = 10;
 
     private final SimulatedScheduling scheduling;
+    private final SimulatedDirectory replicas;
     private long stored;
     private int storedVotes;
     private RosterRecord storedRoster;
@@ -45,6 +48,12 @@ final class SimulatedDisk {
     SimulatedDisk(final SimulatedScheduling scheduling, final boolean isFaulty) {
         this.scheduling = scheduling;
         this.isFaulty = isFaulty;
+        replicas = new SimulatedDirectory(scheduling, this::tookNs);
+    }
+
+    /** The files of durable replicas. */
+    SimulatedDirectory replicas() {
+        return replicas;
     }
 
     /**
@@ -56,6 +65,7 @@ final class SimulatedDisk {
         stored = scheduling.nowNs() / 1_000_000;
         storedVotes = 0;
         lives.clear();
+        replicas.lose();
         losses++;
     }
 
@@ -81,10 +91,11 @@ final class SimulatedDisk {
         writeNs = newWriteNs;
     }
 
-    /** No write is slow from now on. */
+    /** No write is slow or fails from now on. */
     void heal() {
         isFaulty = false;
         writeNs = 0;
+        replicas.fail(false);
     }
 
     /** Opens the files for one incarnation; {@code onWritten} is run after each write of a ring id. */
@@ -106,6 +117,7 @@ final class SimulatedDisk {
     /** The files as one incarnation has them open. When they are closed, pending writes are lost. */
     final class Mount implements RingIdStore {
         private final Runnable onWritten;
+        private final SimulatedDirectory.Access replicaFiles = replicas.new Access();
         private boolean isClosed;
         private RosterRecord lastRoster;
 
@@ -115,6 +127,12 @@ final class SimulatedDisk {
 
         void close() {
             isClosed = true;
+            replicaFiles.close();
+        }
+
+        /** The files of durable replicas. */
+        Disk replicaFiles() {
+            return replicaFiles;
         }
 
         /** The file with the expected votes. */

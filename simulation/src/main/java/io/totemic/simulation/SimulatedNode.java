@@ -14,6 +14,7 @@ import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.storage.Disk;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.link.LastWill;
@@ -162,6 +163,11 @@ final class SimulatedNode {
     /** The node's store for the lives of state machines. */
     LifeStore lives() {
         return disk.lives();
+    }
+
+    /** The node's files of durable replicas. */
+    Disk replicaFiles() {
+        return disk.replicaFiles();
     }
 
     /** How long the node stays paused, in ns; 0 or less if it is not paused. */

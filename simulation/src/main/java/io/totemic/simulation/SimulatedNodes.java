@@ -166,6 +166,11 @@ final class SimulatedNodes {
         places.values().forEach(place -> place.file.remove());
     }
 
+    /** The files of the durable replicas of this node. */
+    SimulatedDirectory replicaFiles(final NodeId node) {
+        return place(node).disk.replicas();
+    }
+
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     void heal() {
         network.heal();

@@ -4,6 +4,8 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
@@ -17,13 +19,15 @@ import java.util.function.Predicate;
 /**
  * What the members of one round have reported, and what follows from it.
  *
- * <p>Replicas keep their state in memory, so one that has just started knows nothing, and must not form a majority with
+ * <p>A replica that has just started without a disk knows nothing, and must not form a majority with
  * replicas that were cut off. The members have the most recent state of all
  *
  * <ul>
  *   <li>if those that have a state are by themselves a majority of all replicas: two majorities share a replica, so the
- *       greatest version in a majority is that of the last majority, or a later one of the same history; or
- *   <li>if one replica has {@link Witnesses} that no other state has been in force since.
+ *       greatest version in a majority is that of the last majority, or a later one of the same history;
+ *   <li>if one replica has {@link Witnesses} that no other state has been in force since; or
+ *   <li>if the state is durable, all replicas are present, and those without an intact state are no majority: one of
+ *       the others has stored whatever was confirmed.
  * </ul>
  *
  * <p>Otherwise a new life begins, or none, as {@link NewLife} says.
@@ -34,7 +38,9 @@ final class Agreement {
     private final List<GroupMember> members;
     private final int replicas;
     private final boolean canWitness;
+    private final boolean canStore;
     private final TreeMap<GroupMember, Version> received = new TreeMap<>();
+    private final TreeMap<GroupMember, Provenance> provenances = new TreeMap<>();
     private NewLife newLife;
     private boolean isWitnessed;
     private boolean isAskedToBegin;
@@ -44,13 +50,14 @@ final class Agreement {
      *
      * @param members the members that have to report
      * @param replicas number of replicas when all are present
-     * @param canWitness whether all members support witnesses; otherwise they all behave like the oldest build
+     * @param capabilities what all members support; beyond that they all behave like the oldest build
      */
-    Agreement(final Round round, final List<GroupMember> members, final int replicas, final boolean canWitness) {
+    Agreement(final Round round, final List<GroupMember> members, final int replicas, final Capabilities capabilities) {
         this.round = round;
         this.members = members;
         this.replicas = replicas;
-        this.canWitness = canWitness;
+        canWitness = capabilities.has(Capability.WITNESSES);
+        canStore = capabilities.has(Capability.DURABLE_STATE);
         newLife = canWitness ? NewLife.WHEN_QUORATE : NewLife.WHEN_COMPLETE;
     }
 
@@ -60,6 +67,7 @@ final class Agreement {
 
     void onTold(final GroupMember member, final ReplicaMessage.Tell tell) {
         received.put(member, tell.version());
+        provenances.put(member, canStore ? tell.provenance() : Provenance.MEMORY);
         isWitnessed |= canWitness && tell.isWitnessed();
         if (canWitness && tell.newLife().compareTo(newLife) < 0) {
             newLife = tell.newLife();
@@ -77,6 +85,9 @@ final class Agreement {
 
     /** Whether the members continue with the state that they have. */
     boolean isEnough() {
+        if (missingDisks() > 0) {
+            return false;
+        }
         if (!isNewLife() || isAskedToBegin) {
             return true;
         }
@@ -89,7 +100,48 @@ final class Agreement {
 
     /** Whether the state that they have may not be the most recent of all. */
     boolean isNewLife() {
+        if (isDurable()) {
+            return !isWitnessed && !hasAllThatWasConfirmed();
+        }
         return !isWitnessed && !isMajority(Version::isKnown);
+    }
+
+    /**
+     * A state in memory becomes durable when all members are set to store it, so that a cluster can change over node by
+     * node. A new state is durable if any member is.
+     */
+    private boolean isDurable() {
+        return provenances.values().stream().anyMatch(Provenance::isDurable)
+                || provenances.values().stream().allMatch(Provenance::hasDisk)
+                || (!chosen().isKnown() && provenances.values().stream().anyMatch(Provenance::hasDisk));
+    }
+
+    private boolean hasAllThatWasConfirmed() {
+        // The cluster may have shrunk since a majority of the larger one stored something.
+        final int all = Math.max(replicas, provenances.get(source()).replicas());
+        final int counting = nodesWhere(
+                        member -> isIntact(member) && provenances.get(member).origin() != Provenance.Origin.REOPENED)
+                .size();
+        final int present = nodesWhere(member -> true).size();
+        return counting > all / 2
+                || (present >= all && present - nodesWhere(this::isIntact).size() <= all / 2);
+    }
+
+    private boolean isIntact(final GroupMember member) {
+        return received.get(member).isKnown() && provenances.get(member).origin() != Provenance.Origin.DAMAGED;
+    }
+
+    /** Of how many replicas a majority must store an entry; 0 if the state is in memory only. */
+    int durableReplicas() {
+        // Nodes without a vote have replicas too.
+        return isDurable() ? Math.max(replicas, nodesWhere(member -> true).size()) : 0;
+    }
+
+    /** How many more durable replicas that majority needs. */
+    int missingDisks() {
+        final int disks =
+                nodesWhere(member -> provenances.get(member).hasDisk()).size();
+        return isDurable() ? Math.max(0, durableReplicas() / 2 + 1 - disks) : 0;
     }
 
     /**
@@ -102,6 +154,13 @@ final class Agreement {
 
     /** Whether all replicas are present, and one of them once had a more recent state than any has now. */
     boolean isLost() {
+        if (provenances.values().stream().anyMatch(Provenance::isDurable)) {
+            // A first start that was interrupted also leaves a state on too few disks.
+            return isEverybody()
+                    && isNewLife()
+                    && provenances.values().stream()
+                            .anyMatch(each -> each.hasServed() || each.origin() == Provenance.Origin.DAMAGED);
+        }
         final Version chosen = chosen();
         return isEverybody() && received.values().stream().anyMatch(version -> version.isForgottenAfter(chosen));
     }
@@ -115,7 +174,13 @@ final class Agreement {
 
     /** Why the members do not continue. */
     Shortage shortage() {
-        return new Shortage(round, nodesOf(Version::isKnown), nodesOf(version -> !version.isKnown()), isLost());
+        return new Shortage(
+                round,
+                nodesWhere(this::isIntact),
+                nodesWhere(member -> !isIntact(member)),
+                isLost(),
+                isDurable(),
+                missingDisks());
     }
 
     Version chosen() {
@@ -143,7 +208,7 @@ final class Agreement {
     SortedSet<GroupMember> stayed() {
         final TreeSet<GroupMember> stayed = new TreeSet<>();
         received.forEach((member, version) -> {
-            if (version.isKnown()) {
+            if (version.isKnown() && !provenances.get(member).isRestarted()) {
                 stayed.add(member);
             }
         });
@@ -159,9 +224,11 @@ final class Agreement {
     }
 
     private NodeSet nodesOf(final Predicate<Version> which) {
-        return NodeSet.copyOf(received.entrySet().stream()
-                .filter(entry -> which.test(entry.getValue()))
-                .map(entry -> entry.getKey().node())
-                .toList());
+        return nodesWhere(member -> which.test(received.get(member)));
+    }
+
+    private NodeSet nodesWhere(final Predicate<GroupMember> which) {
+        return NodeSet.copyOf(
+                received.keySet().stream().filter(which).map(GroupMember::node).toList());
     }
 }

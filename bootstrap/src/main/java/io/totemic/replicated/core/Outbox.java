@@ -36,6 +36,10 @@ final class Outbox {
 
     /** Adds a message of the agreement. */
     void add(final ReplicaMessage message) {
+        if (message instanceof ReplicaMessage.Stored && protocol.peekLast() instanceof ReplicaMessage.Stored) {
+            // The later report includes the earlier one.
+            protocol.removeLast();
+        }
         protocol.addLast(message);
     }
 

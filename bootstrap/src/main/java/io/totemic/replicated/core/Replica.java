@@ -12,7 +12,6 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendResult;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -37,7 +36,8 @@ import java.util.List;
  * regular configuration or in the transitional one that ends the ring. So two replicas that come from one ring can
  * differ only in how far they got. What is safe and was delivered in the regular configuration has been received by all
  * others of the ring, which will get at least as far: only that is answered as done. What is delivered in the
- * transitional configuration is applied, since others may have answered it, and answered as unknown.
+ * transitional configuration is applied, since others may have answered it, and answered as unknown. Answers from a
+ * durable state also wait for the disks ({@link Durability}).
  *
  * <p>Not thread-safe; called only by the actor of the replica. Source:
  * {@code docs/decisions/0016-replicated-state-machine.md}.
@@ -61,7 +61,8 @@ public final class Replica {
     private final GroupMember self;
     private final ReplicaSettings settings;
     private final Outbox outbox;
-    private final List<Held> held = new ArrayList<>();
+    private final HeldBack held = new HeldBack();
+    private final Durability durability;
     private final Witnesses witnesses = new Witnesses();
     private final Departures departures = new Departures();
     private Version version;
@@ -78,27 +79,31 @@ public final class Replica {
     private boolean isDeparting;
     private boolean hasDeparted;
     private int mostNodes;
-    private long heldBytes;
     private long storedLife;
     private long changes;
     private long opened;
     private long requests;
 
-    /** A command that waits for the state that it will be applied to. */
-    private record Held(GroupMember sender, Entry entry) {}
-
     /**
-     * A replica without a state.
+     * A replica that has just started.
      *
      * @param storedLife number of the last life that its node has stored; 0 if there was none
      * @param storedRingSeq sequence number of the last ring on which that life was in force on its node
+     * @param recovered what it has found on its disk; null if it stores nothing
      */
     public Replica(
-            final GroupMember self, final ReplicaSettings settings, final long storedLife, final long storedRingSeq) {
+            final GroupMember self,
+            final ReplicaSettings settings,
+            final long storedLife,
+            final long storedRingSeq,
+            final Recovered recovered) {
         this.self = self;
         this.settings = settings;
         this.storedLife = storedLife;
-        version = Version.forgotten(storedLife, storedRingSeq);
+        version = recovered != null && recovered.version().isKnown()
+                ? recovered.version()
+                : Version.forgotten(storedLife, storedRingSeq);
+        durability = new Durability(self.node(), recovered);
         outbox = new Outbox(settings.waitingBytesMax());
     }
 
@@ -129,6 +134,13 @@ public final class Replica {
                 || configuration.verdict().expectedVotes() > 0;
     }
 
+    /** Whether the state is durable, and a node of the ring would answer commands without waiting for the disks. */
+    public boolean isBesideOlderBuild() {
+        return durability.isDurable()
+                && configuration != null
+                && !configuration.capabilities().has(Capability.DURABLE_STATE);
+    }
+
     // Requests of operators.
 
     /**
@@ -138,7 +150,7 @@ public final class Replica {
      * @return whether they were waiting for that
      */
     public boolean onBegin(final Effects<ReplicaEffect> out) {
-        if (phase != Phase.NOT_ENOUGH || !canWitness()) {
+        if (phase != Phase.NOT_ENOUGH || !canWitness() || agreement.missingDisks() > 0) {
             return false;
         }
         outbox.add(new ReplicaMessage.Begin(agreement.round()));
@@ -162,8 +174,9 @@ public final class Replica {
         if (!isDeparting || hasDeparted) {
             return;
         }
-        final boolean hasNothing =
-                !version.isKnown() || (phase == Phase.IDLE && settings.newLife() == NewLife.WHEN_QUORATE);
+        final boolean hasNothing = !version.isKnown()
+                || durability.isOnDisks()
+                || (phase == Phase.IDLE && settings.newLife() == NewLife.WHEN_QUORATE);
         final boolean haveOthersAll = isServed() && transfer == null && !isTransitional;
         if (hasNothing || (haveOthersAll && departures.mayGo(self, members, mostReplicas()))) {
             hasDeparted = true;
@@ -275,9 +288,10 @@ public final class Replica {
                 startOver(changed.members(), out);
             }
         } else {
-            if (configuration == null || !configuration.ringId().equals(next.ringId())) {
+            if (configuration != null && !configuration.ringId().equals(next.ringId())) {
                 // Members in another part may have got further on the ring that has ended.
                 giveUpHeld(out);
+                durability.onNextRing();
             }
             configuration = next;
             isTransitional = false;
@@ -299,14 +313,10 @@ public final class Replica {
         } else {
             // No member has applied these commands, and members that have just joined have not received them: their
             // senders send them again.
-            outbox.putBack(held.stream()
-                    .filter(each -> each.sender.equals(self))
-                    .map(Held::entry)
-                    .toList());
-            dropHeld();
+            outbox.putBack(held.drainKeeping(self));
         }
         phase = isQuorate() ? Phase.AGREEING : Phase.IDLE;
-        forgetRound();
+        forgetRound(out);
         outbox.forgetRounds();
         changes++;
         // The other events of this change are already waiting: one round serves for all of them.
@@ -317,7 +327,8 @@ public final class Replica {
         return configuration != null && configuration.verdict().isQuorate() && hasProvider();
     }
 
-    private void forgetRound() {
+    private void forgetRound(final Effects<ReplicaEffect> out) {
+        durability.onRoundOver(out);
         agreement = null;
         transfer = null;
         hasChosenState = false;
@@ -325,17 +336,7 @@ public final class Replica {
     }
 
     private void giveUpHeld(final Effects<ReplicaEffect> out) {
-        for (final Held each : held) {
-            if (each.sender.equals(self)) {
-                refuse(each.entry, ReplicaEffect.Refusal.UNKNOWN, out);
-            }
-        }
-        dropHeld();
-    }
-
-    private void dropHeld() {
-        held.clear();
-        heldBytes = 0;
+        held.drainKeeping(self).forEach(entry -> refuse(entry, ReplicaEffect.Refusal.UNKNOWN, out));
     }
 
     /** All events of change {@code number} have been received. */
@@ -358,6 +359,9 @@ public final class Replica {
         final GroupMember sender = delivered.sender();
         if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
+        } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
+            durability.onStored(sender.node(), stored.index());
+            durability.confirm(out);
         } else if (message instanceof ReplicaMessage.Open open) {
             onOpen(new Round(open.ringSeq(), sender, open.number()), out);
         } else if (message instanceof ReplicaMessage.Tell tell) {
@@ -374,6 +378,10 @@ public final class Replica {
         depart(out);
     }
 
+    private boolean isCurrent(final Round round) {
+        return agreement != null && agreement.round().equals(round);
+    }
+
     private void onEntry(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
         if (phase == Phase.IN_FORCE && hasChosenState) {
             apply(sender, entry, out);
@@ -385,9 +393,8 @@ public final class Replica {
     }
 
     private void hold(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
-        held.add(new Held(sender, entry));
-        heldBytes += entry.bytes();
-        if (heldBytes > settings.heldBackBytesMax() && phase == Phase.IN_FORCE && !hasAskedAgain) {
+        held.add(sender, entry);
+        if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.IN_FORCE && !hasAskedAgain) {
             hasAskedAgain = true;
             open(out);
         }
@@ -414,10 +421,15 @@ public final class Replica {
             giveUpHeld(out);
         }
         phase = Phase.AGREEING;
-        forgetRound();
-        agreement = new Agreement(round, members, replicas(), canWitness());
+        forgetRound(out);
+        agreement = new Agreement(round, members, replicas(), configuration.capabilities());
+        if (isBesideOlderBuild()) {
+            // Without this report, no member continues.
+            return;
+        }
         final boolean isWitnessed = version.isKnown() && witnesses.areEnough(configuration.verdict());
-        outbox.add(new ReplicaMessage.Tell(round, version, isWitnessed, settings.newLife()));
+        outbox.add(new ReplicaMessage.Tell(
+                round, version, isWitnessed, settings.newLife(), durability.provenance(storedLife != 0)));
     }
 
     private void onTell(
@@ -425,7 +437,7 @@ public final class Replica {
             final ReplicaMessage.Tell tell,
             final Position position,
             final Effects<ReplicaEffect> out) {
-        if (phase != Phase.AGREEING || agreement == null || !agreement.round().equals(tell.round())) {
+        if (phase != Phase.AGREEING || !isCurrent(tell.round())) {
             // Sent before the membership changed.
             return;
         }
@@ -436,7 +448,7 @@ public final class Replica {
     }
 
     private void onBegin(final ReplicaMessage.Begin begin, final Position position, final Effects<ReplicaEffect> out) {
-        if (phase == Phase.NOT_ENOUGH && canWitness() && agreement.round().equals(begin.round())) {
+        if (phase == Phase.NOT_ENOUGH && canWitness() && isCurrent(begin.round())) {
             agreement.onAskedToBegin();
             decide(position, out);
         }
@@ -527,16 +539,28 @@ public final class Replica {
                 : version.inForceOn(configuration.ringId().seq());
         // The round is an entry itself, so that states of two rings never have the same version.
         version = begun.after(agreement.round().opener(), agreement.round().number());
-        out.add(new ReplicaEffect.Retain(version, agreement.stayed()));
-        if (settings.newLife() != NewLife.WHEN_QUORATE) {
+        out.add(new ReplicaEffect.Retain(version, agreement.stayed(), agreement.durableReplicas()));
+        durability.onInForce(version, agreement.durableReplicas());
+        if (settings.newLife() != NewLife.WHEN_QUORATE && !durability.isDurable()) {
             out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
         }
-        held.forEach(each -> apply(each.sender, each.entry, out));
-        dropHeld();
+        held.drain((sender, entry) -> apply(sender, entry, out));
+        durability.confirm(out);
         if (isDeparting) {
             // Members that have just joined have not received the announcement.
             outbox.add(new ReplicaMessage.Depart());
         }
+    }
+
+    /** The state of this version is on the disk of this node. */
+    public void onStored(final Version stored, final Effects<ReplicaEffect> out) {
+        if (durability.onStoredHere(stored)) {
+            outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
+        }
+        durability.confirm(out);
+        changeStanding(out);
+        send(out);
+        depart(out);
     }
 
     /** The life is on disk: if the whole state is lost, the replicas will know that there was one. */
@@ -562,6 +586,6 @@ public final class Replica {
             return Standing.FORGOTTEN;
         }
         final boolean isLifeStored = storedLife == version.life() || settings.newLife() == NewLife.WHEN_QUORATE;
-        return isServed() && isLifeStored ? Standing.SERVING : Standing.CATCHING_UP;
+        return isServed() && isLifeStored && durability.isReady() ? Standing.SERVING : Standing.CATCHING_UP;
     }
 }

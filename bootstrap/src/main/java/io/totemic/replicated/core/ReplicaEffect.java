@@ -38,11 +38,32 @@ public sealed interface ReplicaEffect {
         }
     }
 
-    /** Tell the state machine which of the replicas that it may know are still there; all others have gone. */
-    record Retain(Version version, SortedSet<GroupMember> stayed) implements ReplicaEffect {
+    /**
+     * Tell the state machine which of the replicas that it may know are still there; all others have gone.
+     *
+     * @param durableReplicas 0 if the state is in memory only. Otherwise store this entry and the following ones, call
+     *     {@link Replica#onStored}, and show clients nothing of them before {@link Confirm}
+     */
+    record Retain(Version version, SortedSet<GroupMember> stayed, int durableReplicas) implements ReplicaEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.retain(this);
+        }
+    }
+
+    /** The entries up to this index are on the disks of a majority: clients may see them. */
+    record Confirm(long index) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.confirm(this);
+        }
+    }
+
+    /** The entries that wait for {@link Confirm} will get none: their outcome is unknown. */
+    record Abandon() implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.abandon(this);
         }
     }
 
@@ -156,6 +177,12 @@ public sealed interface ReplicaEffect {
 
         /** See {@link Retain}. */
         void retain(Retain effect);
+
+        /** See {@link Confirm}. */
+        void confirm(Confirm effect);
+
+        /** See {@link Abandon}. */
+        void abandon(Abandon effect);
 
         /** See {@link Read}. */
         void read(Read effect);

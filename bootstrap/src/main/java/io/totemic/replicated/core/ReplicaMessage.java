@@ -32,8 +32,13 @@ public sealed interface ReplicaMessage {
      * @param isWitnessed whether no other state can have been in force since; see {@link Witnesses}
      * @param newLife the setting of the sender. All members follow the most cautious setting among them, so that all
      *     decide the same
+     * @param provenance where the state comes from; only builds that know durable states send it
      */
-    record Tell(Round round, Version version, boolean isWitnessed, NewLife newLife) implements ReplicaMessage {}
+    record Tell(Round round, Version version, boolean isWitnessed, NewLife newLife, Provenance provenance)
+            implements ReplicaMessage {}
+
+    /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
+    record Stored(Round round, long index) implements ReplicaMessage {}
 
     /** The sender is about to leave. Members leave in the order of these messages. */
     record Depart() implements ReplicaMessage {}
@@ -59,7 +64,8 @@ public sealed interface ReplicaMessage {
 
     /** The guarantee with which the message must be sent. */
     default Guarantee guarantee() {
-        final boolean decidesNothing = this instanceof Open || (this instanceof Chunk chunk && !chunk.isLast());
+        final boolean decidesNothing =
+                this instanceof Open || this instanceof Stored || (this instanceof Chunk chunk && !chunk.isLast());
         return decidesNothing ? Guarantee.AGREED : Guarantee.SAFE;
     }
 
@@ -82,17 +88,14 @@ public sealed interface ReplicaMessage {
                     .array();
         }
         if (this instanceof Tell tell) {
-            final Version version = tell.version;
-            return putRound(
-                            ByteBuffer.allocate(1 + ROUND_BYTES + Version.BYTES + 2)
-                                    .put((byte) 3),
-                            tell.round)
-                    .putLong(version.life())
-                    .putLong(version.epoch())
-                    .putLong(version.index())
-                    .putLong(version.lineage())
-                    .put((byte) (tell.isWitnessed ? 1 : 0))
-                    .put(tell.newLife.number())
+            final ByteBuffer buffer = ByteBuffer.allocate(1 + ROUND_BYTES + Version.BYTES + 2 + Provenance.BYTES);
+            putRound(buffer.put((byte) 3), tell.round);
+            tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
+            return tell.provenance.encode(buffer).array();
+        }
+        if (this instanceof Stored stored) {
+            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
+                    .putLong(stored.index)
                     .array();
         }
         if (this instanceof Depart) {
@@ -139,12 +142,14 @@ public sealed interface ReplicaMessage {
                 case 3 ->
                     new Tell(
                             getRound(buffer),
-                            new Version(buffer.getLong(), buffer.getLong(), buffer.getLong(), buffer.getLong()),
+                            Version.decode(buffer),
                             buffer.hasRemaining() && buffer.get() != 0,
-                            buffer.hasRemaining() ? NewLife.of(buffer.get()) : NewLife.WHEN_TOLD);
+                            buffer.hasRemaining() ? NewLife.of(buffer.get()) : NewLife.WHEN_TOLD,
+                            buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY);
                 case 4 -> new Chunk(getRound(buffer), buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();
                 case 6 -> new Begin(getRound(buffer));
+                case 7 -> new Stored(getRound(buffer), buffer.getLong());
                 default -> null;
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {

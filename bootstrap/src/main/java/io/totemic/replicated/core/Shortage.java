@@ -13,5 +13,8 @@ import io.totemic.protocol.NodeSet;
  * @param knowing nodes whose replica has a state
  * @param forgotten nodes whose replica has none since its start
  * @param isLost whether one of these replicas had a more recent state before its start than any has now
+ * @param isDurable whether the state is durable; then nodes whose file is damaged are among the forgotten
+ * @param missingDisks how many more durable replicas are needed before anything can be confirmed
  */
-public record Shortage(Round round, NodeSet knowing, NodeSet forgotten, boolean isLost) {}
+public record Shortage(
+        Round round, NodeSet knowing, NodeSet forgotten, boolean isLost, boolean isDurable, int missingDisks) {}

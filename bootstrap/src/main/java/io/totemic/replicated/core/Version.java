@@ -7,6 +7,7 @@ package io.totemic.replicated.core;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 
 /**
@@ -29,7 +30,7 @@ public record Version(long life, long epoch, long index, long lineage) implement
     private static final int ENTRIES_OF_A_FRAME_BITS = 14;
 
     /** Length of an encoded version. */
-    static final int BYTES = 4 * Long.BYTES;
+    public static final int BYTES = 4 * Long.BYTES;
 
     private static final Comparator<Version> RECENT_LAST = Comparator.comparing(Version::isKnown)
             .thenComparing((a, b) -> compareEpochs(a.epoch, b.epoch))
@@ -54,6 +55,16 @@ public record Version(long life, long epoch, long index, long lineage) implement
     /** Whether this stands for a lost state that was in force on a later ring than {@code other}. */
     boolean isForgottenAfter(final Version other) {
         return !isKnown() && lineage != 0 && (!other.isKnown() || compareEpochs(lineage, other.epoch) > 0);
+    }
+
+    /** Appends this version to the buffer. */
+    public ByteBuffer encode(final ByteBuffer buffer) {
+        return buffer.putLong(life).putLong(epoch).putLong(index).putLong(lineage);
+    }
+
+    /** Reads a version from the buffer. */
+    public static Version decode(final ByteBuffer buffer) {
+        return new Version(buffer.getLong(), buffer.getLong(), buffer.getLong(), buffer.getLong());
     }
 
     /** Whether there is a state. */

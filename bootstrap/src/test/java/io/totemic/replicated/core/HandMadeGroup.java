@@ -57,7 +57,7 @@ final class HandMadeGroup {
                 final long storedLife,
                 final long storedRingSeq) {
             self = new GroupMember(NodeId.of(node), number);
-            core = new Replica(self, settings, storedLife, storedRingSeq);
+            core = new Replica(self, settings, storedLife, storedRingSeq, null);
         }
 
         long execute(final String command) {
@@ -133,6 +133,16 @@ final class HandMadeGroup {
             state += effect.stayed().stream()
                     .map(member -> member.node().toString())
                     .collect(Collectors.joining("", "[", "]"));
+        }
+
+        @Override
+        public void confirm(final ReplicaEffect.Confirm effect) {
+            throw new AssertionError("a state in memory waits for no disks");
+        }
+
+        @Override
+        public void abandon(final ReplicaEffect.Abandon effect) {
+            throw new AssertionError("a state in memory waits for no disks");
         }
 
         @Override

@@ -60,8 +60,13 @@ public final class ReplicaTarget implements FuzzTarget {
         final Version version = new Version(4, 8, 100, 0x1234);
         return List.of(
                 row(new ReplicaMessage.Requests(List.of(Entry.read(1), Entry.write(2, new byte[] {1, 2, 3})))),
-                row(new ReplicaMessage.Open(8, 3), new ReplicaMessage.Tell(ROUND, version, true, NewLife.WHEN_TOLD)),
-                row(new ReplicaMessage.Depart(), new ReplicaMessage.Begin(ROUND)),
+                row(
+                        new ReplicaMessage.Open(8, 3),
+                        new ReplicaMessage.Tell(ROUND, version, true, NewLife.WHEN_TOLD, Provenance.MEMORY)),
+                row(
+                        new ReplicaMessage.Depart(),
+                        new ReplicaMessage.Begin(ROUND),
+                        new ReplicaMessage.Stored(ROUND, 100)),
                 row(
                         new ReplicaMessage.Chunk(ROUND, 0, 5, new byte[] {1, 2, 3}),
                         new ReplicaMessage.Chunk(ROUND, 3, 5, new byte[] {4, 5})));

@@ -68,6 +68,14 @@ public enum HistoryKind {
         }
     },
 
+    /** A durable state through power failures and damaged files: nothing that a client has seen may be lost. */
+    DURABLE {
+        @Override
+        History begin(final SimulatedCluster cluster) {
+            return new DurableHistory(cluster);
+        }
+    },
+
     /** A replicated state on nodes that are restarted one after another: what was answered as done must not be lost. */
     ROLLING_RESTARTS {
         @Override

@@ -106,7 +106,10 @@ public final class SimulatedCluster {
         return this;
     }
 
-    /** Kills these nodes, and their actors with them, without notice to the other nodes. */
+    /**
+     * Kills these nodes, and their actors with them, without notice to the other nodes. Their disks may lose any part
+     * of what was not synced.
+     */
     public SimulatedCluster crash(final int... nodes) {
         Arrays.stream(nodes).forEach(node -> act(new Action.Crash(NodeId.of(node))));
         return this;
@@ -139,6 +142,18 @@ public final class SimulatedCluster {
     /** Deletes what the node has stored on disk. The node notices this at its next start. */
     public SimulatedCluster loseDisk(final int node) {
         return act(new Action.LoseDisk(NodeId.of(node)));
+    }
+
+    /** Changes a byte in each file of the node's durable replicas. The node notices this at its next start. */
+    public SimulatedCluster damageDurableState(final int node) {
+        run.damageDurableState(NodeId.of(node));
+        return this;
+    }
+
+    /** Lets the writes of the node's durable replicas fail until the cluster is healed. */
+    public SimulatedCluster failDurableWrites(final int node) {
+        run.failDurableWrites(NodeId.of(node));
+        return this;
     }
 
     /** Suspends the node and its actors for this duration. Whatever arrives meanwhile waits. */

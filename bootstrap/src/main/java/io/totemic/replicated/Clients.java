@@ -1,0 +1,124 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.Done;
+import io.totemic.replicated.ReplicatedStateMachine.Unknown;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The clients of one replica, and the state that they may see. If the state is durable, that lags behind the state of
+ * the replica: neither an answer nor a view shows what a power failure could still undo.
+ */
+final class Clients<S, R> {
+
+    /** About the memory that a waiting step needs beside its command. */
+    private static final int STEP_BYTES = 128;
+
+    /** A state, and the request of this replica that is answered with it, or 0. */
+    private record Step<S, R>(S state, Place place, long request, R result, int bytes) {}
+
+    private final Map<Long, ActorRef<Answer<R>>> executing = new HashMap<>();
+    private final Map<Long, ActorRef<Answer<S>>> reading = new HashMap<>();
+    private final ArrayDeque<Step<S, R>> unconfirmed = new ArrayDeque<>();
+    private long unconfirmedBytes;
+    private boolean isDurable;
+    private S state;
+    private Place place;
+
+    Clients(final S state, final Place place) {
+        this.state = state;
+        this.place = place;
+    }
+
+    S state() {
+        return state;
+    }
+
+    Place place() {
+        return place;
+    }
+
+    /** How much waits for the disks. */
+    long unconfirmedBytes() {
+        return unconfirmedBytes;
+    }
+
+    boolean isDurable() {
+        return isDurable;
+    }
+
+    /** From now on, steps wait for {@link #confirm}. */
+    void becomeDurable() {
+        isDurable = true;
+    }
+
+    void addCommand(final long request, final ActorRef<Answer<R>> client) {
+        executing.put(request, client);
+    }
+
+    void addRead(final long request, final ActorRef<Answer<S>> client) {
+        reading.put(request, client);
+    }
+
+    /** An entry was applied. {@code request} is to be answered with {@code result}, unless it is 0. */
+    void onApplied(final S next, final Place at, final long request, final R result, final int commandBytes) {
+        final Step<S, R> step = new Step<>(next, at, request, result, STEP_BYTES + commandBytes);
+        if (isDurable) {
+            unconfirmed.addLast(step);
+            unconfirmedBytes += step.bytes;
+        } else {
+            show(step);
+        }
+    }
+
+    /** A read has its place after the last entry. */
+    void onRead(final long request) {
+        final Step<S, R> last = unconfirmed.peekLast();
+        if (last == null) {
+            reading.remove(request).tell(new Done<>(state, place));
+        } else {
+            onApplied(last.state, last.place, request, null, 0);
+        }
+    }
+
+    void confirm(final long index) {
+        while (!unconfirmed.isEmpty() && unconfirmed.getFirst().place.index() <= index) {
+            final Step<S, R> step = unconfirmed.removeFirst();
+            unconfirmedBytes -= step.bytes;
+            show(step);
+        }
+    }
+
+    private void show(final Step<S, R> step) {
+        state = step.state;
+        place = step.place;
+        answer(step.request, new Done<>(step.result, place), new Done<>(state, place));
+    }
+
+    /** Gives up all steps that wait. */
+    void abandon(final Answer<S> toReads) {
+        unconfirmed.forEach(step -> answer(step.request, new Unknown<>(), toReads));
+        unconfirmed.clear();
+        unconfirmedBytes = 0;
+    }
+
+    /** Answers a request according to its kind, unless it is 0. */
+    void answer(final long request, final Answer<R> toCommand, final Answer<S> toRead) {
+        if (request == 0) {
+            return;
+        }
+        final ActorRef<Answer<R>> client = executing.remove(request);
+        if (client != null) {
+            client.tell(toCommand);
+        } else {
+            reading.remove(request).tell(toRead);
+        }
+    }
+}

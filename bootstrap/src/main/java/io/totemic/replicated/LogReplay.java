@@ -1,0 +1,126 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.LifeStore;
+import io.totemic.protocol.RingId;
+import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.Provenance;
+import io.totemic.replicated.core.Recovered;
+import io.totemic.replicated.core.Version;
+import io.totemic.storage.RecordFile;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Builds the state of a durable replica from the file that {@link StateLog} has written. Blocks. */
+final class LogReplay<S, C> {
+
+    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+
+    /**
+     * What was found.
+     *
+     * @param snapshotBytes length of the snapshot in the file
+     * @param entryBytes length of the entries after it
+     */
+    record Loaded<S>(S state, Recovered recovered, String path, long snapshotBytes, long entryBytes) {}
+
+    private final String group;
+    private final StateMachine<S, C, ?> machine;
+    private final ReplicationSettings<S, C> settings;
+    private ByteBuffer label;
+    private S state;
+    private Version version = Version.UNKNOWN;
+    private int replicas;
+    private long snapshotBytes;
+    private long entryBytes;
+    private long entries;
+
+    LogReplay(final String group, final StateMachine<S, C, ?> machine, final ReplicationSettings<S, C> settings) {
+        this.group = group;
+        this.machine = machine;
+        this.settings = settings;
+        state = machine.initialState();
+    }
+
+    /**
+     * Reads the file.
+     *
+     * @param life what the node has noted apart from the file
+     * @param isFirst whether this is the first replica of its group since the node was started
+     * @throws IllegalStateException if the file is intact, but this build or this state machine does not understand it
+     */
+    Loaded<S> read(final RecordFile file, final LifeStore.Life life, final boolean isFirst) {
+        final RecordFile.Found found;
+        try {
+            found = file.read(this::onRecord);
+        } catch (final RuntimeException e) {
+            throw new IllegalStateException(
+                    file + " cannot be used, and is left as it is: " + Objects.requireNonNullElse(e.getMessage(), e),
+                    e);
+        }
+        final Provenance.Origin origin;
+        if (found.condition() == RecordFile.Condition.ABSENT) {
+            origin = Provenance.Origin.VOLATILE;
+        } else if (found.condition() == RecordFile.Condition.DAMAGED) {
+            REPLICA.error(
+                    "{}: {} is damaged: {}. The state is fetched from the other nodes", group, file, found.detail());
+            origin = Provenance.Origin.DAMAGED;
+        } else if (life.ringSeq() != 0 && RingId.isYounger(life.ringSeq(), version.epoch())) {
+            REPLICA.error(
+                    "{}: {} is older than a state that this node has had. The state is fetched from the other nodes",
+                    group,
+                    file);
+            origin = Provenance.Origin.DAMAGED;
+        } else {
+            if (found.condition() == RecordFile.Condition.TORN) {
+                REPLICA.info(
+                        "{}: the last write to {} was interrupted, and is cut off: {}", group, file, found.detail());
+            }
+            REPLICA.info("{}: read a snapshot of {} bytes and {} entries from {}", group, snapshotBytes, entries, file);
+            origin = isFirst ? Provenance.Origin.INTACT : Provenance.Origin.REOPENED;
+        }
+        return new Loaded<>(
+                state, new Recovered(version, origin, replicas), file.toString(), snapshotBytes, entryBytes);
+    }
+
+    private void onRecord(final byte[] content) {
+        if (label == null) {
+            label = ByteBuffer.wrap(content);
+        } else if (!version.isKnown()) {
+            onSnapshot(content);
+        } else {
+            LogEntry.decode(content).forEach(this::apply);
+            entryBytes += content.length;
+        }
+    }
+
+    private void onSnapshot(final byte[] snapshot) {
+        version = Version.decode(label);
+        replicas = label.getInt();
+        final String owner = StandardCharsets.UTF_8.decode(label).toString();
+        if (!owner.equals(group)) {
+            throw new IllegalArgumentException("it has the state of " + owner);
+        }
+        state = settings.states().decode(snapshot);
+        snapshotBytes = snapshot.length;
+    }
+
+    private void apply(final LogEntry entry) {
+        version = entry.version();
+        entries++;
+        final Place place = new Place(version.life(), version.index());
+        if (entry instanceof LogEntry.Executed executed) {
+            state = machine.apply(state, settings.commands().decode(executed.command()), executed.sender(), place)
+                    .state();
+        } else if (entry instanceof LogEntry.Agreed agreed) {
+            state = machine.retain(state, agreed.stayed(), place);
+            replicas = agreed.replicas();
+        }
+    }
+}

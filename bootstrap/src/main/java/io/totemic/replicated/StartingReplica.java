@@ -1,0 +1,182 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.Replicas;
+import io.totemic.TotemicNode;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
+import io.totemic.replicated.ReplicatedStateMachine.Execute;
+import io.totemic.replicated.ReplicatedStateMachine.FileRead;
+import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
+import io.totemic.replicated.ReplicatedStateMachine.Joined;
+import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.storage.RecordFiles;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.StashBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A replica before it is a member of its group. A durable one reads its file first: as a member, it would keep all
+ * others waiting for its report meanwhile.
+ */
+final class StartingReplica<S, C, R> {
+
+    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final String NOT_JOINED =
+            "the replica has not joined its group yet, and too many commands are waiting for that";
+
+    /**
+     * What a replica has taken from its node, and must give back when it ends.
+     *
+     * @param turn with its file; null if it stores nothing
+     */
+    record Resources(Replicas replicas, Replicas.Registration registration, RecordFiles.Turn turn) {
+        void close() {
+            registration.close();
+            if (turn != null) {
+                turn.close();
+            }
+        }
+    }
+
+    private final ActorContext<Command<S, C, R>> context;
+    private final StashBuffer<Command<S, C, R>> early;
+    private final TotemicNode node;
+    private final String group;
+    private final StateMachine<S, C, R> machine;
+    private final ReplicationSettings<S, C> settings;
+    private final Resources resources;
+    private LogReplay.Loaded<S> loaded;
+    private String refusal;
+
+    StartingReplica(
+            final ActorContext<Command<S, C, R>> context,
+            final StashBuffer<Command<S, C, R>> early,
+            final TotemicNode node,
+            final String group,
+            final StateMachine<S, C, R> machine,
+            final ReplicationSettings<S, C> settings) {
+        this.context = context;
+        this.early = early;
+        this.node = node;
+        this.group = group;
+        this.machine = machine;
+        this.settings = settings;
+        final Replicas replicas = node.replicas();
+        resources = new Resources(
+                replicas,
+                replicas.register(group, context.messageAdapter(Replicas.Command.class, OfNode::new)),
+                settings.isDurable() ? replicas.files().take(group) : null);
+    }
+
+    Behavior<Command<S, C, R>> start() {
+        if (settings.isDurable()) {
+            load(resources.turn());
+        } else {
+            join();
+        }
+        return behavior();
+    }
+
+    private Behavior<Command<S, C, R>> behavior() {
+        return Behaviors.receive((same, message) -> onMessage(message), (same, signal) -> {
+            if (signal instanceof PostStop || signal instanceof PreRestart) {
+                resources.close();
+            }
+            return Behaviors.same();
+        });
+    }
+
+    private void load(final RecordFiles.Turn turn) {
+        resources
+                .registration()
+                .status(
+                        false,
+                        turn.isFirst()
+                                ? "it is reading its file"
+                                : "it reads its file when the previous replica on this node has ended");
+        context.pipeToSelf(
+                turn.submit(file -> new LogReplay<>(group, machine, settings)
+                        .read(file, resources.replicas().lives().load(group), turn.isFirst())),
+                (found, failure) -> new FileRead<>(turn, found, failure));
+    }
+
+    private void join() {
+        context.pipeToSelf(
+                node.joinBytes(
+                        group, context.messageAdapter(MemberEvent.class, EventReceived::new), settings.windowBytes()),
+                (joined, failure) -> {
+                    if (failure != null) {
+                        throw new IllegalStateException("cannot join group " + group, failure);
+                    }
+                    return new Joined<>(joined);
+                });
+    }
+
+    private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
+        if (message instanceof Joined<S, C, R> joined) {
+            return Behaviors.withTimers(timers -> early.unstashAll(
+                    new ReplicaActor<>(context, timers, joined.group(), resources, machine, settings, loaded)));
+        }
+        if (message instanceof FileRead<S, C, R> read) {
+            return read.turn().equals(resources.turn()) ? onFileRead(read) : Behaviors.same();
+        }
+        if (message instanceof OfNode<S, C, R> ofNode) {
+            onNode(ofNode.command());
+        } else if (message instanceof FileWritten<S, C, R>) {
+            // Begun before a supervisor restarted this actor.
+            return Behaviors.same();
+        } else if (message instanceof Execute<S, C, R> execute && isRefusing()) {
+            execute.replyTo().tell(refusal());
+        } else if (message instanceof ReadOrdered<S, C, R> read && isRefusing()) {
+            read.replyTo().tell(refusal());
+        } else {
+            early.stash(message);
+        }
+        return Behaviors.same();
+    }
+
+    private Behavior<Command<S, C, R>> onFileRead(final FileRead<S, C, R> read) {
+        if (read.failure() == null) {
+            loaded = read.loaded();
+            join();
+            return Behaviors.same();
+        }
+        // The actor stays, so that the node is not ready, and clients hear the reason.
+        refusal = String.valueOf(read.failure().getMessage());
+        REPLICA.error("{}: {}", group, refusal, read.failure());
+        resources.registration().status(false, refusal);
+        return early.unstash(behavior(), early.size(), message -> message);
+    }
+
+    private static void onNode(final Replicas.Command command) {
+        if (command instanceof Replicas.Depart depart) {
+            depart.gone().complete(Done.getInstance());
+        } else if (command instanceof Replicas.Begin begin) {
+            begin.isNeeded().complete(false);
+        }
+    }
+
+    private boolean isRefusing() {
+        // The rest of the stash is for what cannot be refused.
+        return refusal != null || early.size() >= early.capacity() / 2;
+    }
+
+    private <T> Answer<T> refusal() {
+        return refusal == null ? new TryAgain<>(NOT_JOINED) : new Refused<>(refusal);
+    }
+}

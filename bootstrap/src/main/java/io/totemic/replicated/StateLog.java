@@ -1,0 +1,173 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.ByteGroup;
+import io.totemic.PayloadCodec;
+import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.Provenance;
+import io.totemic.replicated.core.Version;
+import io.totemic.storage.RecordFiles;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the file of a durable replica up to date. One write is under way at a time, and the entries that are applied
+ * meanwhile go into the next one together. When the entries outgrow the state, a snapshot replaces the file; so a slow
+ * disk falls behind, but does not fill the memory.
+ *
+ * <pre>
+ * record 1   version of the snapshot, replicas i32, name of the group in UTF-8
+ * record 2   the snapshot, as the codec of the state has encoded it
+ * others     one or more of {@link LogEntry}
+ * </pre>
+ *
+ * <p>Called only by the actor of the replica.
+ */
+final class StateLog<S> {
+
+    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+
+    /** Nodes write their snapshots at so many different lengths, so that a majority continues meanwhile. */
+    private static final int STAGGERS = 7;
+
+    /** Beyond this, a snapshot is written instead of the entries that wait. */
+    private static final int WAITING_BYTES_MAX = 64 * 1024 * 1024;
+
+    /** The state of this version is on disk, in a file with a snapshot of that length. */
+    record Written(Version version, long snapshotBytes) {}
+
+    private final RecordFiles.Turn turn;
+    private final String group;
+    private final String path;
+    private final PayloadCodec<S> states;
+    private final long logBytes;
+    private final long stagger;
+    private ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+    private Version version;
+    private int replicas;
+    private long snapshotBytes;
+    private long entryBytes;
+    private boolean isSnapshotDue;
+    private boolean isBehind;
+    private boolean isBusy;
+    private String trouble = "";
+
+    StateLog(
+            final RecordFiles.Turn turn,
+            final ByteGroup group,
+            final ReplicationSettings<S, ?> settings,
+            final LogReplay.Loaded<S> loaded) {
+        this.turn = turn;
+        this.group = group.name();
+        path = loaded.path();
+        states = settings.states();
+        logBytes = settings.logBytes();
+        stagger = group.self().node().unsigned() % STAGGERS;
+        snapshotBytes = loaded.snapshotBytes();
+        entryBytes = loaded.entryBytes();
+        isSnapshotDue =
+                !loaded.recovered().version().isKnown() || loaded.recovered().origin() == Provenance.Origin.DAMAGED;
+    }
+
+    /** Why the last write has failed; empty if it has not. */
+    String trouble() {
+        return trouble;
+    }
+
+    /** This entry was applied. */
+    void add(final LogEntry entry) {
+        version = entry.version();
+        isBehind = true;
+        if (entry instanceof LogEntry.Agreed agreed) {
+            replicas = agreed.replicas();
+        }
+        if (isSnapshotDue) {
+            return;
+        }
+        final byte[] bytes = entry.encode();
+        waiting.writeBytes(bytes);
+        entryBytes += bytes.length;
+        final long leastBytes = Math.max(logBytes, snapshotBytes);
+        if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger || waiting.size() > WAITING_BYTES_MAX) {
+            startOver();
+        }
+    }
+
+    /** The next write must be a snapshot: the state does not follow from the file and the entries since. */
+    void startOver() {
+        isSnapshotDue = true;
+        waiting = new ByteArrayOutputStream();
+    }
+
+    /** Whether there is something to write, and nothing to wait for. */
+    boolean isWriteDue() {
+        return isBehind && !isBusy;
+    }
+
+    /**
+     * Begins a write, whose outcome must be passed to {@link #onWritten} or {@link #onFailed}.
+     *
+     * @param state the state after the last entry
+     */
+    CompletionStage<Written> write(final S state) {
+        isBusy = true;
+        isBehind = false;
+        return isSnapshotDue ? writeSnapshot(state, version) : writeEntries(new Written(version, snapshotBytes));
+    }
+
+    private CompletionStage<Written> writeEntries(final Written written) {
+        final byte[] entries = waiting.toByteArray();
+        waiting = new ByteArrayOutputStream();
+        return turn.submit(file -> {
+            file.append(entries);
+            return written;
+        });
+    }
+
+    private CompletionStage<Written> writeSnapshot(final S state, final Version ofState) {
+        isSnapshotDue = false;
+        entryBytes = 0;
+        final byte[] name = group.getBytes(StandardCharsets.UTF_8);
+        final ByteBuffer label = ByteBuffer.allocate(Version.BYTES + Integer.BYTES + name.length);
+        ofState.encode(label).putInt(replicas).put(name);
+        return turn.submit(file -> {
+            // States are immutable, so the replica continues meanwhile.
+            final byte[] snapshot = states.encode(state);
+            file.replace(List.of(label.array(), snapshot));
+            return new Written(ofState, snapshot.length);
+        });
+    }
+
+    void onWritten(final Written written) {
+        snapshotBytes = written.snapshotBytes();
+        isBusy = false;
+        if (!trouble.isEmpty()) {
+            trouble = "";
+            REPLICA.info("{}: {} is up to date again", group, path);
+        }
+    }
+
+    /** Nothing is written until {@link #resume}. */
+    void onFailed(final IOException failure) {
+        final String now = path + " cannot be written: " + failure;
+        if (!now.equals(trouble)) {
+            trouble = now;
+            REPLICA.error("{}: {}. Until it can, commands depend on the disks of the other nodes", group, trouble);
+        }
+        isBehind = true;
+        startOver();
+    }
+
+    void resume() {
+        isBusy = false;
+    }
+}

@@ -1,0 +1,139 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.core;
+
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What one replica knows about the disks of all. An entry is <i>confirmed</i> when more than half of the replicas have
+ * reported that they have stored it. Only reports of the current round count: the round is an entry itself, so a disk
+ * that has it prevails over all states of earlier rounds, however many entries these have.
+ *
+ * <p>Source: {@code docs/decisions/0049-durable-state.md}.
+ */
+final class Durability {
+
+    private final NodeId self;
+    private final boolean hasDisk;
+
+    /** The last index that each node has stored in this round. */
+    private final Map<NodeId, Long> stored = new TreeMap<>();
+
+    private Provenance.Origin origin;
+    private int recoveredReplicas;
+    private boolean isRestarted;
+    private boolean isOnDisks;
+
+    /** The version with which the current round began; null unless a durable state is in force here. */
+    private Version begun;
+
+    private int replicas;
+    private long confirmedIndex;
+    private boolean isLifeNoted;
+
+    /** {@code recovered} is null for a replica that stores nothing. */
+    Durability(final NodeId self, final Recovered recovered) {
+        this.self = self;
+        hasDisk = recovered != null;
+        final Recovered found = hasDisk ? recovered : Recovered.NOTHING;
+        origin = found.origin();
+        recoveredReplicas = found.replicas();
+        isRestarted = true;
+        isOnDisks = isDurable();
+    }
+
+    /** Whether the state has ever been durable; then it stays so. */
+    boolean isDurable() {
+        return origin != Provenance.Origin.VOLATILE;
+    }
+
+    /** Whether all that was answered survives without the memory of this replica. */
+    boolean isOnDisks() {
+        return isOnDisks;
+    }
+
+    /** Whether the current round is confirmed, or need not be. */
+    boolean isReady() {
+        return !isDurable() || (begun != null && confirmedIndex >= begun.index());
+    }
+
+    Provenance provenance(final boolean hasServed) {
+        return new Provenance(origin, hasDisk, hasServed, isRestarted && isDurable(), recoveredReplicas);
+    }
+
+    /** The ring on which the replica has been is followed by another. */
+    void onNextRing() {
+        if (origin == Provenance.Origin.REOPENED) {
+            origin = Provenance.Origin.INTACT;
+        }
+    }
+
+    /**
+     * This replica continues from the chosen state.
+     *
+     * @param durableReplicas of how many replicas a majority must store an entry; 0 if the state is in memory only
+     */
+    void onInForce(final Version version, final int durableReplicas) {
+        if (durableReplicas == 0) {
+            isRestarted = false;
+            return;
+        }
+        origin = Provenance.Origin.INTACT;
+        recoveredReplicas = 0;
+        begun = version;
+        replicas = durableReplicas;
+    }
+
+    /** What is not confirmed by now may or may not be part of the next state. */
+    void onRoundOver(final Effects<ReplicaEffect> out) {
+        if (begun != null) {
+            out.add(new ReplicaEffect.Abandon());
+        }
+        begun = null;
+        stored.clear();
+        confirmedIndex = 0;
+        isLifeNoted = false;
+    }
+
+    /** This version is on the disk of this node. Returns whether the others need to hear of it. */
+    boolean onStoredHere(final Version version) {
+        if (begun == null || version.compareTo(begun) < 0) {
+            return false;
+        }
+        onStored(self, version.index());
+        return version.index() > confirmedIndex;
+    }
+
+    /** This node has stored the entries of the current round up to {@code index}. */
+    void onStored(final NodeId node, final long index) {
+        stored.merge(node, index, Math::max);
+    }
+
+    /** Confirms what a majority has stored. */
+    void confirm(final Effects<ReplicaEffect> out) {
+        final int majority = replicas / 2 + 1;
+        if (begun == null || stored.size() < majority) {
+            return;
+        }
+        final Long[] indexes = stored.values().toArray(Long[]::new);
+        Arrays.sort(indexes);
+        final long index = indexes[indexes.length - majority];
+        if (index > confirmedIndex) {
+            confirmedIndex = index;
+            isRestarted = false;
+            isOnDisks = true;
+            out.add(new ReplicaEffect.Confirm(index));
+        }
+        // Not earlier: a life without a state on the same disk means that the state was lost.
+        if (!isLifeNoted && (!hasDisk || stored.containsKey(self))) {
+            isLifeNoted = true;
+            out.add(new ReplicaEffect.StoreLife(begun.life(), begun.epoch()));
+        }
+    }
+}

@@ -1,0 +1,129 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.kit.PerNode;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.LinkConditions;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * What a durable state must survive, drawn from the seed: any nodes and replicas end, at once or one by one, and any of
+ * them return first; disks are slow or fail; and a fixed minority of the nodes finds its files damaged or gone.
+ */
+final class DurableFaults {
+
+    private static final int INTERVAL_MAX_MS = 1_000;
+    private static final int SLOW_WRITE_MAX_MS = 1_500;
+    private static final int BLACKOUT_STEP_MAX_US = 3_000;
+
+    private final SimulatedCluster cluster;
+    private final SplittableRandom random;
+    private final PerNode<DurableClient.Order> clients;
+    private final DurableHistory history;
+    private final List<Integer> fragile;
+
+    DurableFaults(
+            final SimulatedCluster cluster, final PerNode<DurableClient.Order> clients, final DurableHistory history) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.history = history;
+        random = cluster.random();
+        fragile = some(cluster.all().size() - majority());
+    }
+
+    /** Runs the cluster for {@code duration} under faults. Then heals it, and starts all nodes and replicas. */
+    void inject(final Duration duration) {
+        final Duration end = cluster.now().plus(duration);
+        cluster.degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
+        while (cluster.now().compareTo(end) < 0) {
+            cluster.runFor(Duration.ofMillis(1 + random.nextInt(INTERVAL_MAX_MS)));
+            injectOne(some(1).get(0));
+        }
+        cluster.heal();
+        startAll();
+    }
+
+    private void injectOne(final int node) {
+        switch (random.nextInt(20)) {
+            case 0, 1, 2 -> blackout();
+            case 3 -> cluster.crash(node);
+            case 4 -> cluster.kill(node).start(node);
+            case 5 -> cluster.leave(node);
+            case 6 -> {
+                final NodeSet part =
+                        NodeSet.copyOf(some(majority()).stream().map(NodeId::of).toList());
+                cluster.partition(part, cluster.all().minus(part));
+            }
+            case 7 -> cluster.pause(node, Duration.ofMillis(1 + random.nextInt(2 * INTERVAL_MAX_MS)));
+            case 8, 9 ->
+                some(1 + random.nextInt(majority()))
+                        .forEach(each -> cluster.act(new Action.SlowDisk(
+                                NodeId.of(each), 1_000_000L * (1 + random.nextInt(SLOW_WRITE_MAX_MS)))));
+            case 10 -> cluster.failDurableWrites(node);
+            case 11 -> restartReplicas();
+            case 12, 13, 14 -> cluster.heal().degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
+            default -> startAll();
+        }
+    }
+
+    /** A bare majority returns, which need not be the one that has stored most. */
+    private void blackout() {
+        history.count("blackouts");
+        for (final int node : some(cluster.all().size())) {
+            cluster.crash(node).runFor(Duration.ofNanos(1_000L * random.nextInt(BLACKOUT_STEP_MAX_US)));
+        }
+        if (history.hasEachNodeServed() && random.nextInt(3) == 0) {
+            fragile.forEach(this::spoilFiles);
+        }
+        cluster.heal();
+        some(majority()).forEach(cluster::start);
+        cluster.runFor(Duration.ofMillis(random.nextInt(INTERVAL_MAX_MS)));
+    }
+
+    private void spoilFiles(final int node) {
+        history.count("damaged or lost disks");
+        if (random.nextInt(4) == 0) {
+            cluster.loseDisk(node);
+        } else {
+            cluster.damageDurableState(node);
+        }
+    }
+
+    /** The same within one ring. */
+    private void restartReplicas() {
+        history.count("restarts of all replicas");
+        tell(some(cluster.all().size()), DurableClient.Order.STOP_REPLICA);
+        cluster.heal();
+        tell(some(majority()), DurableClient.Order.START_REPLICA);
+    }
+
+    private void startAll() {
+        cluster.start();
+        tell(some(cluster.all().size()), DurableClient.Order.START_REPLICA);
+    }
+
+    private void tell(final List<Integer> nodes, final DurableClient.Order order) {
+        nodes.stream().filter(node -> cluster.view(node).isUp()).forEach(node -> clients.tell(node, order));
+    }
+
+    private int majority() {
+        return cluster.all().size() / 2 + 1;
+    }
+
+    private List<Integer> some(final int count) {
+        return IntStream.generate(() -> 1 + random.nextInt(cluster.all().size()))
+                .distinct()
+                .limit(count)
+                .boxed()
+                .toList();
+    }
+}
