@@ -6,6 +6,7 @@ package io.totemic.systemtests;
 
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.member.CountingMemberCommand;
+import io.totemic.systemtests.member.MapMemberCommand;
 import io.totemic.systemtests.member.MemberCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "Checks and measures clusters of real processes on this host.",
         subcommands = {
+            BlackoutScenario.class,
             DnsScenario.class,
             FirstMessageScenario.class,
             FloodScenario.class,
@@ -25,6 +27,7 @@ import picocli.CommandLine.Command;
             IdleScenario.class,
             KillsScenario.class,
             LossScenario.class,
+            MapFaultsScenario.class,
             NetworksScenario.class,
             PauseScenario.class,
             QuorumScenario.class,
@@ -38,6 +41,7 @@ import picocli.CommandLine.Command;
             TakeoverScenario.class,
             UpgradeScenario.class,
             MemberCommand.class,
+            MapMemberCommand.class,
             CountingMemberCommand.class
         })
 public final class SystemTests implements Runnable {

@@ -6,8 +6,10 @@ package io.totemic.systemtests;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.totemic.systemtests.harness.LoopDisk;
 import io.totemic.systemtests.harness.Namespaces;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +30,8 @@ final class SlowScenariosTest {
                 "kills",
                 "loss",
                 "loss --packet-bytes 1480",
+                "map-faults",
+                "map-faults --durable",
                 "pause",
                 "quorum",
                 "rekey",
@@ -53,6 +57,14 @@ final class SlowScenariosTest {
             })
     void shouldKeepItsClaimsInNetworkNamespaces(final String command) throws Exception {
         assumeTrue(Namespaces.arePossible(), "needs root, and ip of iproute2");
+
         Scenarios.run(command);
+    }
+
+    @Test
+    void shouldKeepADurableMapThroughPowerFailures() throws Exception {
+        assumeTrue(LoopDisk.isPossible(), "needs root, and loop devices");
+
+        Scenarios.run("blackout --rounds 10");
     }
 }

@@ -187,6 +187,20 @@ public final class NodeProcess {
         }
     }
 
+    /** Returns all lines so far, and drops them. */
+    public List<Line> drain() {
+        synchronized (lines) {
+            final List<Line> all = List.copyOf(lines);
+            lines.clear();
+            return all;
+        }
+    }
+
+    /** SIGKILL; does not wait, and what the process has reported until then is still read. */
+    public void beginToKill() {
+        process.toHandle().destroyForcibly();
+    }
+
     /** Sends a signal such as STOP. */
     public void signal(final String name) throws InterruptedException {
         if (Commands.status(List.of("kill", "-" + name, String.valueOf(pid()))) != 0) {

@@ -1,0 +1,82 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests;
+
+import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.Report;
+import io.totemic.systemtests.harness.Ring;
+import io.totemic.systemtests.harness.ScenarioFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/** Processes that write to one map without a pause, and what they were answered. */
+final class MapWriters {
+
+    private static final long SERVED_LIMIT_S = 120;
+    private static final long POLL_MS = 20;
+
+    private final Ring ring;
+    private final boolean isDurable;
+    private final Map<String, Long> answered = new HashMap<>();
+    private final Set<String> harmed = new TreeSet<>();
+
+    MapWriters(final Ring ring, final boolean isDurable) {
+        this.ring = ring;
+        this.isDurable = isDurable;
+    }
+
+    void start(final int node) {
+        ring.startChild("map-member", node, List.of("--durable", String.valueOf(isDurable)));
+    }
+
+    /** Waits until each running process has had another answer. */
+    void awaitAnswers() throws InterruptedException {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(SERVED_LIMIT_S);
+        ring.lives().forEach(this::collect);
+        for (final NodeProcess process : ring.processes()) {
+            while (process.count("WRITTEN") == 0) {
+                if (!process.isAlive() || System.nanoTime() - endNs > 0) {
+                    throw new ScenarioFailure("node " + process.node() + " does not write" + process.lastOutput());
+                }
+                Thread.sleep(POLL_MS);
+            }
+        }
+    }
+
+    private void collect(final NodeProcess process) {
+        for (final NodeProcess.Line line : process.drain()) {
+            if (line.word().equals("WRITTEN")) {
+                answered.merge(line.text(0), line.number(1), Math::max);
+            } else if (line.word().equals("UNMET")) {
+                harmed.add(line.text(0));
+            }
+        }
+    }
+
+    /** Waits until all running processes write, and claims that each has all that any process was ever answered. */
+    void claimNothingLost(final Report report, final String after) throws InterruptedException {
+        awaitAnswers();
+        for (final NodeProcess process : ring.processes()) {
+            final NodeProcess.Line line = process.ask("READ", "COUNTS");
+            final Map<String, Long> counts = new HashMap<>();
+            for (int field = 0; field < line.fields().size(); field += 2) {
+                counts.put(line.text(field), line.number(field + 1));
+            }
+            answered.keySet().stream()
+                    .filter(key -> counts.getOrDefault(key, 0L) < answered.get(key))
+                    .forEach(harmed::add);
+        }
+        report.claim(
+                harmed.isEmpty(),
+                "%s: %d writes were answered so far, %d clients miss any",
+                after,
+                answered.values().stream().mapToLong(Long::longValue).sum(),
+                harmed.size());
+    }
+}

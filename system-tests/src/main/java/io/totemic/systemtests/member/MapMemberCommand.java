@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.member;
+
+import io.totemic.Totemic;
+import io.totemic.config.ClusterConfig;
+import io.totemic.daemon.NodeLogging;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
+import io.totemic.systemtests.harness.Child;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * An application with a replicated map, and clients that each count up an entry of their own. Each write is conditional
+ * on the one before, so a count stands for all writes up to it.
+ */
+@Command(name = "map-member", hidden = true, description = "A child of a scenario.")
+public final class MapMemberCommand implements Callable<Integer> {
+
+    private static final int CLIENTS = 8;
+
+    /** Short, so that some processes end while they write a snapshot. */
+    private static final int LOG_BYTES = 64 * 1024;
+
+    @Option(names = "--config", required = true, description = "The configuration.")
+    private Path configFile;
+
+    @Option(names = "--node-id", required = true, description = "Which node.")
+    private long nodeId;
+
+    @Option(names = "--durable", arity = "1", description = "Whether the map is durable.")
+    private boolean isDurable;
+
+    private ReplicatedMap<String, Long> map;
+
+    @Override
+    public Integer call() throws Exception {
+        final ClusterConfig config = ClusterConfig.load(configFile);
+        NodeLogging.configure(config.logging(), System.err);
+        final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "map");
+        final Totemic totemic = Totemic.get(system);
+        final MapSettings<String, Long> settings = MapSettings.of(String.class, Long.class);
+        map = ReplicatedMap.open(totemic, "counts", isDurable ? settings.durable(LOG_BYTES) : settings);
+        totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
+        for (int client = 0; client < CLIENTS; client++) {
+            beginCount();
+        }
+        Child.obey(this::execute);
+        system.terminate();
+        system.getWhenTerminated().toCompletableFuture().get();
+        return 0;
+    }
+
+    private void beginCount() {
+        final String key = UUID.randomUUID().toString();
+        follow(key, 1, map.put(key, 1L).thenApply(Optional::of));
+    }
+
+    private void follow(final String key, final long count, final CompletionStage<Optional<Place>> write) {
+        write.whenComplete((version, failure) -> {
+            if (failure != null) {
+                beginCount();
+            } else if (version.isEmpty()) {
+                Child.report("UNMET " + key);
+                beginCount();
+            } else {
+                Child.report("WRITTEN " + key + " " + count);
+                follow(key, count + 1, map.replace(key, version.get(), count + 1));
+            }
+        });
+    }
+
+    private void execute(final String[] words) throws Exception {
+        if (!words[0].equals("READ")) {
+            throw Child.unknown(words);
+        }
+        final StringBuilder line = new StringBuilder("COUNTS");
+        map.read().toCompletableFuture().get().toMap().forEach((key, entry) -> line.append(' ')
+                .append(key)
+                .append(' ')
+                .append(entry.value()));
+        Child.report(line.toString());
+    }
+}
