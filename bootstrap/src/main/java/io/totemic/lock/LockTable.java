@@ -135,7 +135,7 @@ public final class LockTable {
      */
     public record Suspended(String key) implements Event {}
 
-    /** The lock has passed to others, and the owner no longer waits for it. */
+    /** The lock has passed to others, or the table has stopped. The owner no longer waits for the lock. */
     public record Lost(String key) implements Event {}
 
     /** The owner has released the lock, and the cluster has taken note of it. */
@@ -166,6 +166,9 @@ public final class LockTable {
         if (key.isEmpty() || key.length() > KEY_LENGTH_MAX) {
             throw new IllegalArgumentException(
                     "the key of a lock has " + key.length() + " characters, must have 1 to " + KEY_LENGTH_MAX);
+        }
+        if (key.codePoints().anyMatch(point -> point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE)) {
+            throw new IllegalArgumentException("the key of a lock has half of a surrogate pair, which cannot be sent");
         }
         if (patience != null && patience.isNegative()) {
             throw new IllegalArgumentException("patience is " + patience + ", must not be negative");

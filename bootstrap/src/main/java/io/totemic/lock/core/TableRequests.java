@@ -45,7 +45,9 @@ public final class TableRequests {
         private final boolean isShared;
         private final boolean isPatient;
         private Stage stage = Stage.WAITING;
+        private Token token;
         private boolean isAsking;
+        private boolean isInterrupted;
         private boolean isWanted;
 
         private Request(final String key, final boolean isShared, final boolean isPatient) {
@@ -112,6 +114,9 @@ public final class TableRequests {
         state = newState;
         now = newNow;
         self = newSelf;
+        if (!isInForce) {
+            requests.values().forEach(request -> request.isInterrupted = true);
+        }
         final List<String> changed = isInForce ? state.changedSince(compared) : null;
         isInForce = true;
         isAgreeing = false;
@@ -142,6 +147,18 @@ public final class TableRequests {
                 end(number, Notice.SUSPENDED_TABLE, out);
             }
         }
+    }
+
+    /** The table of this node has stopped, so others are granted its locks: all requests are over. */
+    public void onStopped(final Effects<TableEffect> out) {
+        requests.forEach((number, request) -> {
+            switch (request.stage) {
+                case WAITING -> out.add(new TableEffect.Tell(number, Notice.SUSPENDED_TABLE, null));
+                case HOLDING, SUSPENDED, RELEASING -> out.add(new TableEffect.Tell(number, Notice.LOST, null));
+                case OVER -> {}
+            }
+            request.stage = Stage.OVER;
+        });
     }
 
     /** The last known state has been in force for so long that all earlier holders have noticed their loss. */
@@ -175,6 +192,9 @@ public final class TableRequests {
             if (outcome == Outcome.BUSY || outcome == Outcome.FULL) {
                 end(number, outcome == Outcome.BUSY ? Notice.BUSY : Notice.FULL, out);
                 compareIfInForce(request.key, out);
+            } else if (request.isInterrupted) {
+                // The request may have been removed again, and that state may have overtaken this answer.
+                out.add(new TableEffect.CompareLater());
             }
         } else {
             compareIfInForce(request.key, out);
@@ -199,24 +219,35 @@ public final class TableRequests {
 
     private void compare(final String key, final Effects<TableEffect> out) {
         final LockQueue queue = state.queue(key);
-        for (final Wish wish : queue.wishes()) {
-            if (wish.owner().replica().equals(self)
-                    && !requests.containsKey(wish.owner().requestNumber())) {
+        final TreeMap<Long, Integer> indexes = new TreeMap<>();
+        for (int index = 0; index < queue.wishes().size(); index++) {
+            final Wish wish = queue.wishes().get(index);
+            if (!wish.owner().replica().equals(self)) {
+                continue;
+            }
+            indexes.put(wish.owner().requestNumber(), index);
+            if (!requests.containsKey(wish.owner().requestNumber())) {
                 // Its owner withdrew the request before the replicas had it.
                 final Request forgotten = new Request(key, wish.isShared(), true);
                 forgotten.stage = Stage.OVER;
                 add(wish.owner().requestNumber(), forgotten);
             }
         }
+        final int holders = queue.holders();
         for (final long number : new ArrayList<>(numbersOf.getOrDefault(key, new TreeSet<>()))) {
-            compare(number, requests.get(number), queue, out);
+            compare(number, queue, indexes.getOrDefault(number, -1), holders, out);
         }
     }
 
+    /** Compares the request that has this index in the queue; -1 if it is not there. */
     private void compare(
-            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
-        final int index = queue.indexOf(new Owner(self, number));
-        final boolean isHeld = index >= 0 && index < queue.holders();
+            final long number,
+            final LockQueue queue,
+            final int index,
+            final int holders,
+            final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        final boolean isHeld = index >= 0 && index < holders;
         switch (request.stage) {
             case WAITING -> {
                 if (index < 0) {
@@ -229,14 +260,15 @@ public final class TableRequests {
                 }
             }
             case HOLDING, SUSPENDED -> {
-                if (!isHeld) {
-                    remove(number);
-                    out.add(new TableEffect.Tell(number, Notice.LOST, null));
+                if (!isHeld || !queue.token().equals(request.token)) {
+                    // A request that was sent twice can be in the queue again after the lock was lost.
+                    end(number, Notice.LOST, out);
+                    compare(number, queue, index, holders, out);
                 } else if (request.stage == Stage.SUSPENDED) {
                     // Nobody else has held the lock in between.
                     hold(number, request, queue, out);
                 } else {
-                    tellWanted(number, request, queue, out);
+                    tellWanted(number, request, queue, holders, out);
                 }
             }
             case RELEASING, OVER -> {
@@ -254,17 +286,22 @@ public final class TableRequests {
 
     private void hold(final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
         request.stage = Stage.HOLDING;
+        request.token = queue.token();
         request.isWanted = false;
         out.add(new TableEffect.Tell(number, Notice.GRANTED, queue.token()));
-        tellWanted(number, request, queue, out);
+        tellWanted(number, request, queue, queue.holders(), out);
     }
 
     /** Once for each time that somebody begins to wait while nobody else does. */
     private static void tellWanted(
-            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
-        final boolean isWanted = queue.wishes().size() > queue.holders();
+            final long number,
+            final Request request,
+            final LockQueue queue,
+            final int holders,
+            final Effects<TableEffect> out) {
+        final boolean isWanted = queue.wishes().size() > holders;
         if (isWanted && !request.isWanted) {
-            final boolean isShared = queue.wishes().get(queue.holders()).isShared();
+            final boolean isShared = queue.wishes().get(holders).isShared();
             out.add(new TableEffect.Tell(number, isShared ? Notice.WANTED_SHARED : Notice.WANTED_ALONE, null));
         }
         request.isWanted = isWanted;
@@ -301,6 +338,7 @@ public final class TableRequests {
     private static void ask(final Request request, final TableEffect ask, final Effects<TableEffect> out) {
         if (!request.isAsking) {
             request.isAsking = true;
+            request.isInterrupted = false;
             out.add(ask);
         }
     }

@@ -99,6 +99,64 @@ final class TableRequestsTest {
         assertThat(effects()).containsExactly(new Tell(number, Notice.GRANTED, until));
     }
 
+    /** The second copy waits on a paused node, and is applied with the table that the node receives on its return. */
+    @Test
+    void shouldNotContinueALostGrantBecauseItsRequestArrivesAgain() {
+        show();
+        final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        requests.compareAll(effects);
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        show();
+        requests.onSuspended(effects);
+        effects();
+
+        table = table.retain(new TreeSet<>(List.of(OTHER)), next()).settle(now(), next());
+        table = table.acquire("a", new Owner(OTHER, 1), ALONE, true, next()).state();
+        table = table.retain(new TreeSet<>(List.of(SELF)), next());
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        show();
+
+        assertThat(effects()).containsExactly(new Tell(number, Notice.LOST, null), new AskRelease(number, "a"));
+    }
+
+    @Test
+    void shouldAskAgainIfTheRemovalOfARequestOvertakesItsAnswer() {
+        show();
+        final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
+        requests.onSuspended(effects);
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        table = table.retain(new TreeSet<>(List.of(OTHER)), next());
+        show();
+        effects();
+
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        assertThat(effects()).containsExactly(new TableEffect.CompareLater());
+        requests.compareAll(effects);
+        assertThat(effects()).containsExactly(new AskAcquire(number, "a", ALONE, PATIENT));
+    }
+
+    @Test
+    void shouldRepeatAReleaseWhoseOutcomeIsUnknown() {
+        show();
+        final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        show();
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        requests.onRelease(number, effects);
+        requests.onAgreeing();
+        effects();
+
+        requests.onAnswered(number, null, effects);
+        show();
+        assertThat(effects()).containsExactly(new TableEffect.CompareLater(), new AskRelease(number, "a"));
+        table = table.release("a", new Owner(SELF, number), next()).state();
+        show();
+        requests.onAnswered(number, Outcome.GONE, effects);
+        assertThat(effects()).containsExactly(new Tell(number, Notice.RELEASED, null));
+    }
+
     private void show() {
         requests.onState(table, now(), SELF, effects);
     }

@@ -8,6 +8,7 @@ import static io.totemic.lock.LockTable.Mode.EXCLUSIVE;
 import static io.totemic.lock.LockTable.Mode.SHARED;
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Acquire;
@@ -25,19 +26,22 @@ import io.totemic.lock.LockTable.State;
 import io.totemic.lock.LockTable.Suspended;
 import io.totemic.lock.LockTable.Wanted;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.replicated.Role;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 final class LockTableTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration A_WHILE = Duration.ofSeconds(15);
-    private static final int LOCKS = 1_000;
+    private static final int LOCKS = 5_000;
 
     @SimulatedTest(nodes = 3, seeds = 4)
     void shouldPassEachLockInTurnWithGrowingTokens(final SimulatedCluster cluster) {
@@ -137,7 +141,7 @@ final class LockTableTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 4)
-    void shouldReleaseWhatAnOwnerWantedThatEndsWhileItsWishIsOnItsWay(final SimulatedCluster cluster) {
+    void shouldReleaseARequestThatIsWithdrawnWhileItIsOnItsWay(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         final Probe<Event> gone = cluster.probe(Event.class);
         tables.tell(1, new Acquire("a", EXCLUSIVE, gone.ref()));
@@ -223,10 +227,10 @@ final class LockTableTest {
     }
 
     /** All locks of the crashed node are released at one place, and the others stay where they are. */
-    @SimulatedTest(nodes = 4, seeds = 1)
-    void shouldKeepThousandsOfLocksWhenTheSenderOfTheTableCrashes(final SimulatedCluster cluster) {
+    @SimulatedTest(nodes = 5, seeds = 1)
+    void shouldKeepTenThousandLocksWhenTheSenderOfTheTableCrashes(final SimulatedCluster cluster) {
         final PerNode<Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
-        cluster.start(1, 2, 3).awaitOneRing().runFor(A_WHILE);
+        cluster.start(1, 2, 3, 5).awaitOneRing().runFor(A_WHILE);
         final Probe<Event> owner = cluster.probe(Event.class);
         final Probe<Event> lost = cluster.probe(Event.class);
         for (int key = 0; key < LOCKS; key++) {
@@ -236,14 +240,161 @@ final class LockTableTest {
         owner.await(LOCKS, A_WHILE);
         lost.await(LOCKS, A_WHILE);
 
-        cluster.start(4).runFor(Duration.ofMillis(500 + cluster.random().nextInt(500)));
-        cluster.crash(1);
-        cluster.runFor(A_WHILE);
+        cluster.start(4)
+                .awaitOneRing()
+                .runFor(Duration.ofMillis(40 + cluster.random().nextInt(20)));
+        assertThat(stateOf(cluster, tables, 4, "new").role()).isEqualTo(Role.CATCHING_UP);
+        final Probe<Event> during = cluster.probe(Event.class);
+        tables.tell(4, new Acquire("new", EXCLUSIVE, during.ref()));
+        cluster.crash(1).runFor(A_WHILE);
 
+        assertThat(during.received()).containsExactly(granted(during));
         assertThat(stateOf(cluster, tables, 4, "kept " + (LOCKS - 1)))
                 .isEqualTo(new State(Role.SERVING, List.of(NodeId.of(3)), 0));
         assertThat(stateOf(cluster, tables, 4, "lost " + (LOCKS - 1))).isEqualTo(new State(Role.SERVING, List.of(), 0));
         assertThat(owner.received()).noneMatch(Lost.class::isInstance);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldReleaseWhatAnOwnerWantedThatEndsWhileItsRequestIsOnItsWay(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> holder = acquire(cluster, tables, 2, "held", EXCLUSIVE);
+        cluster.spawn(
+                1,
+                "owner",
+                node -> Behaviors.<Event>setup(context -> {
+                    tables.tell(1, new Acquire("free", EXCLUSIVE, context.getSelf()));
+                    tables.tell(1, new Acquire("held", EXCLUSIVE, context.getSelf()));
+                    return Behaviors.stopped();
+                }));
+        cluster.runFor(SOON);
+
+        assertThat(holder.last()).as("the request has arrived").isEqualTo(new Wanted("held", EXCLUSIVE));
+        assertThat(stateOf(cluster, tables, 3, "free").holders()).isEmpty();
+        assertThat(stateOf(cluster, tables, 3, "held").waiting()).isZero();
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldGrantOnlyOnTheSideWithQuorum(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        cluster.partition(nodes(1), nodes(2, 3));
+        final Probe<Event> minority = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        final Probe<Event> majority = acquire(cluster, tables, 2, "a", EXCLUSIVE);
+        cluster.runFor(A_WHILE);
+
+        assertThat(minority.received()).isEmpty();
+        assertThat(majority.received()).containsExactly(granted(majority));
+        assertThat(stateOf(cluster, tables, 1, "a").role()).isEqualTo(Role.SUSPENDED);
+    }
+
+    /** No part has quorum, so nobody takes the lock away: the release itself must arrive. */
+    @SimulatedTest(nodes = 3, seeds = 8)
+    void shouldCompleteAReleaseThatAPartitionInterrupts(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        final Probe<Event> next = acquire(cluster, tables, 2, "a", EXCLUSIVE);
+        tables.tell(1, new Release("a", holder.clear().ref()));
+        cluster.runFor(Duration.ofNanos(cluster.random().nextInt(4_000_000)));
+        cluster.partition(nodes(1), nodes(2), nodes(3)).runFor(A_WHILE).settle();
+
+        assertThat(holder.received()).containsExactly(new Released("a"));
+        assertThat(next.last()).isInstanceOf(Granted.class);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldFenceAHolderThatPausesBeyondTheBound(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> paused = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        final Probe<Event> next = acquire(cluster, tables, 2, "a", EXCLUSIVE);
+        cluster.pause(1, A_WHILE);
+
+        next.await(1, A_WHILE);
+        assertThat(paused.last()).as("it has noticed nothing").isInstanceOf(Wanted.class);
+        assertThat(granted(next).token()).isGreaterThan(granted(paused).token());
+        cluster.runFor(A_WHILE).settle();
+        assertThat(paused.received()).endsWith(new Wanted("a", EXCLUSIVE), new Suspended("a"), new Lost("a"));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldKeepItsHolderWhenClocksJump(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        final Probe<Event> waiting = acquire(cluster, tables, 2, "a", EXCLUSIVE);
+        for (final NodeId node : cluster.all()) {
+            cluster.act(new Action.JumpClock(
+                            node, Duration.ofHours(node.value()).toNanos()))
+                    .runFor(SOON);
+        }
+        cluster.settle();
+
+        assertThat(waiting.received()).isEmpty();
+        assertThat(holder.last()).isEqualTo(new Wanted("a", EXCLUSIVE));
+        assertThat(holder.received()).filteredOn(Granted.class::isInstance).containsOnly(granted(holder));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldServeOthersWhileAnOwnerIgnoresItsEvents(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final RingId ring = cluster.view(1).ringId();
+        final Probe<Event> deaf = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        for (int i = 0; i < 20; i++) {
+            acquire(cluster, tables, 2, "a", EXCLUSIVE);
+            assertThat(acquire(cluster, tables, 1, "other " + i, EXCLUSIVE).last())
+                    .isInstanceOf(Granted.class);
+        }
+
+        assertThat(deaf.received()).as("nothing piles up").containsExactly(granted(deaf), new Wanted("a", EXCLUSIVE));
+        assertThat(cluster.view(1).ringId()).isEqualTo(ring);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldLoseNoLockByItsOwnOutage(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        cluster.partition(nodes(1), nodes(2), nodes(3)).runFor(Duration.ofMinutes(1));
+        cluster.partition(nodes(1, 2), nodes(3)).runFor(A_WHILE);
+
+        assertThat(holder.received()).containsExactly(granted(holder), new Suspended("a"), granted(holder));
+    }
+
+    /** Unlike a map, a table does not wait for absent nodes: it begins a new life, and tells its holders. */
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldTellHoldersOfTheirLossWhenAMajorityRestarts(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        cluster.partition(nodes(1), nodes(2, 3)).restart(2, 3);
+        final Probe<Event> next = acquire(cluster, tables, 2, "a", EXCLUSIVE);
+
+        cluster.runUntil("suspended", () -> holder.last() instanceof Suspended, A_WHILE);
+        assertThat(next.received()).isEmpty();
+        next.await(1, A_WHILE);
+        cluster.settle();
+        assertThat(holder.last()).isEqualTo(new Lost("a"));
+        assertThat(granted(next).token()).isGreaterThan(granted(holder).token());
+    }
+
+    /** The others do not wait for a node that has left. */
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldStopAHolderWhoseNodeLeavesBeforeItsLockPassesOn(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> holder = acquire(cluster, tables, 1, "a", EXCLUSIVE);
+        final Probe<Event> next = acquire(cluster, tables, 2, "a", EXCLUSIVE);
+        cluster.leave(1);
+
+        next.await(1, A_WHILE);
+        assertThat(holder.last()).isIn(new Suspended("a"), new Lost("a"));
+    }
+
+    /** The replicas would lock another key, and the owner would wait for ever. */
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldRefuseAKeyThatEndsInHalfACharacter(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final String key = "a" + Character.toString(0x1F512);
+
+        assertThat(granted(acquire(cluster, tables, 1, key, EXCLUSIVE)).key()).isEqualTo(key);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> acquire(cluster, tables, 1, key.substring(0, 2), EXCLUSIVE))
+                .withMessageContaining("surrogate");
     }
 
     private static PerNode<Command> tables(final SimulatedCluster cluster) {
