@@ -56,6 +56,6 @@ public record Lifetime(Duration atLeast, boolean isWhileHere) {
             return Change.FOR_EVER;
         }
         // A tick is a second.
-        return Math.min(TICKS_MAX, atLeast.getSeconds() + (atLeast.getNano() > 0 ? 1 : 0));
+        return Math.min(TICKS_MAX, atLeast.getSeconds()) + (atLeast.getNano() > 0 ? 1 : 0);
     }
 }

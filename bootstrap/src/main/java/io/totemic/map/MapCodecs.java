@@ -89,7 +89,7 @@ final class MapCodecs {
                         throw new UnreadableMessageException("its format is " + payload[0] + ", must be 1", null);
                     }
                     return decode.apply(buffer);
-                } catch (final BufferUnderflowException | IndexOutOfBoundsException e) {
+                } catch (final BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
                     throw new UnreadableMessageException("these " + payload.length + " bytes are not of a map", e);
                 }
             }
@@ -130,8 +130,12 @@ final class MapCodecs {
     }
 
     private static MapCommand decodeCommand(final ByteBuffer buffer) {
-        if (buffer.get() == TICK) {
+        final byte type = buffer.get();
+        if (type == TICK) {
             return new MapCommand.Tick(buffer.getLong());
+        }
+        if (type != WRITE) {
+            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1 or 2", null);
         }
         final long limitBytes = buffer.getLong();
         final List<Change> changes = new ArrayList<>();
@@ -180,7 +184,8 @@ final class MapCodecs {
             case WRITTEN -> new MapResult.Written(getVersion(buffer));
             case UNMET -> new MapResult.Unmet(buffer.getInt(), buffer.hasRemaining() ? getStored(buffer) : null);
             case FULL -> new MapResult.Full(buffer.getLong());
-            default -> new MapResult.Ticked(buffer.get() != 0);
+            case TICKED -> new MapResult.Ticked(buffer.get() != 0);
+            default -> throw new UnreadableMessageException("the type of a result of a map must be 1..4", null);
         };
     }
 

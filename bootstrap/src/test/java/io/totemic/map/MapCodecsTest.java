@@ -91,4 +91,22 @@ final class MapCodecsTest {
                 .isInstanceOf(UnreadableMessageException.class)
                 .hasMessageContaining("format is 2");
     }
+
+    @Test
+    void shouldRefuseAnOwnerOnNodeZero() {
+        final Stored owned =
+                new Stored(Bytes.of(new byte[0]), new Version(1, 1), Stored.NEVER, new GroupMember(NodeId.of(1), 0));
+        final byte[] result = MapCodecs.RESULTS.encode(new MapResult.Unmet(0, owned));
+        result[result.length - 1 - Integer.BYTES] = 0;
+
+        assertThatThrownBy(() -> MapCodecs.RESULTS.decode(result)).isInstanceOf(UnreadableMessageException.class);
+    }
+
+    @Test
+    void shouldNotTakeAnUnknownTypeForAKnownOne() {
+        final byte[] unknown = Arrays.copyOf(new byte[] {1, 9}, 20);
+
+        assertThatThrownBy(() -> MapCodecs.COMMANDS.decode(unknown)).isInstanceOf(UnreadableMessageException.class);
+        assertThatThrownBy(() -> MapCodecs.RESULTS.decode(unknown)).isInstanceOf(UnreadableMessageException.class);
+    }
 }

@@ -21,22 +21,27 @@ import io.totemic.map.ReplicatedMap.Whole;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Write;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.Role;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
- * The replicated map as its clients see it, in the hard cases one by one. {@link MapHistoryTest} has them all at once.
+ * The replicated map as its clients see it, in the hard cases one by one. {@link SharedMapHistoryTest} has them all at once.
  */
 final class ReplicatedMapTest {
 
@@ -182,7 +187,80 @@ final class ReplicatedMapTest {
         assertThat(local(2).bytes()).isBetween(800L, 1_000L);
     }
 
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void shouldSayForgottenWhenAMajorityRestartsUntilTheRestReturns(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        await(on(1).put("a", 1));
+        cluster.partition(nodes(1), nodes(2, 3))
+                .restart(2, 3)
+                .awaitRing(A_WHILE, 2, 3)
+                .runFor(SOON);
+        final Probe<Event<String, Integer>> watcher = watching(2);
+
+        assertThat(local(2).role()).isEqualTo(Role.FORGOTTEN);
+        assertThat(reasonOf(on(2).put("a", 2))).isEqualTo(Reason.FORGOTTEN);
+        assertThat(reasonOf(on(3).get("a"))).isEqualTo(Reason.FORGOTTEN);
+        assertThat(watcher.received())
+                .as("no empty map is passed off as the whole")
+                .isEmpty();
+
+        cluster.join().awaitOneRing().runFor(SOON);
+        assertThat(await(on(2).get("a")).map(Entry::value)).contains(1);
+        assertThat(watcher.last()).isInstanceOf(Whole.class);
+    }
+
     // Time.
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldKeepAnEntryWithTheLongestLifetime(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        await(on(1).put("a", 1, Lifetime.atLeast(ChronoUnit.FOREVER.getDuration())));
+        cluster.runFor(A_WHILE);
+
+        assertThat(valueOn(1, "a")).contains(1);
+    }
+
+    /** Entries end with one tick, and are replaced one after another around it. No answered write ends with them. */
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void shouldDecideByTheOrderBetweenAnExpiryAndAWriteInFlight(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        final List<Write<String, Integer>> ending = IntStream.range(0, 300)
+                .mapToObj(i -> Write.put("key" + i, 0).lasting(Lifetime.atLeast(SOON)))
+                .toList();
+        final Place version = await(on(1).write(ending)).orElseThrow();
+        cluster.runFor(Duration.ofMillis(1_900));
+        final ReplicatedMap<String, Integer> map = on(2);
+        final Map<String, CompletionStage<Optional<Place>>> answers = new TreeMap<>();
+        for (final Write<String, Integer> each : ending) {
+            answers.put(each.key(), map.replace(each.key(), version, 1));
+            cluster.runFor(Duration.ofMillis(5));
+        }
+        cluster.runFor(A_WHILE);
+
+        answers.values().removeIf(answer -> await(answer).isEmpty());
+        assertThat(answers).hasSizeBetween(1, ending.size() - 1);
+        for (int node = 1; node <= 3; node++) {
+            assertThat(local(node).toMap().keySet()).isEqualTo(answers.keySet());
+        }
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void shouldStayEqualAndEndNothingEarlyWhileClocksDriftAndNodesPause(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        await(on(1).put("a", 1, Lifetime.atLeast(Duration.ofSeconds(10))));
+        cluster.pause(
+                1 + cluster.random().nextInt(3),
+                Duration.ofMillis(500 + cluster.random().nextInt(3_000)));
+        for (int step = 0; step < 100; step++) {
+            cluster.all().forEach(node -> cluster.act(new Action.JumpClock(node, node.value() * 20_000_000L)));
+            cluster.runFor(Duration.ofMillis(100));
+        }
+        assertThat(List.of(valueOn(1, "a"), valueOn(2, "a"), valueOn(3, "a"))).containsOnly(Optional.of(1));
+
+        cluster.runFor(A_WHILE);
+        assertThat(List.of(valueOn(1, "a"), valueOn(2, "a"), valueOn(3, "a"))).containsOnly(Optional.empty());
+        assertThat(local(1).place()).isEqualTo(local(2).place()).isEqualTo(local(3).place());
+    }
 
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldRemoveAnEntryAfterItsLifetimeOnAllNodesAtOnePlace(final SimulatedCluster simulated) {
@@ -285,6 +363,27 @@ final class ReplicatedMapTest {
         assertThat(local(5).toMap()).isEqualTo(local(3).toMap());
     }
 
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldEndAnEntryAndContinueItsTimeWhileTheMapIsSent(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        await(on(1).put("x".repeat(1_500_000), 0));
+        await(on(1).put("during", 1, Lifetime.atLeast(Duration.ofSeconds(2))));
+        await(on(1).put("after", 1, Lifetime.atLeast(Duration.ofSeconds(20))));
+        cluster.kill(3).start(3).awaitOneRing();
+        cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(50_000_000L, 0))
+                .runFor(SOON);
+        final ReplicatedMap<String, Integer> source = on(1);
+        assertThat(valueOn(1, "during")).isPresent();
+
+        cluster.runUntil(() -> source.local().get("during").isEmpty(), A_WHILE);
+        assertThat(local(3).role()).isEqualTo(Role.CATCHING_UP);
+        cluster.heal().runFor(Duration.ofSeconds(10));
+        assertThat(valueOn(3, "during")).isEmpty();
+        assertThat(valueOn(3, "after")).isPresent();
+        cluster.runFor(A_WHILE);
+        assertThat(valueOn(3, "after")).isEmpty();
+    }
+
     // Entries of a node.
 
     @SimulatedTest(nodes = 3, seeds = 1)
@@ -302,6 +401,23 @@ final class ReplicatedMapTest {
     }
 
     // Watchers.
+
+    /** The events wait for the watcher, and each still has the map of its time. */
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldNotWaitForAWatcherThatReadsLate(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        final RingId ring = cluster.view(1).ringId();
+        final Probe<Event<String, Integer>> watcher = watching(1).clear();
+        final ReplicatedMap<String, Integer> map = on(1);
+        final List<Integer> values = IntStream.range(0, 100).boxed().toList();
+        values.forEach(value -> cluster.await(map.put("a", value), SOON));
+        cluster.runFor(Duration.ofMinutes(1));
+
+        assertThat(watcher.received())
+                .extracting(event -> changed(event).map().get("a").orElseThrow().value())
+                .isEqualTo(values);
+        assertThat(cluster.view(1).ringId()).isEqualTo(ring);
+    }
 
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldTellAWatcherTheWholeAndThenEachChange(final SimulatedCluster simulated) {
