@@ -44,7 +44,7 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * <p>Each part of a partition has views of its own, and {@link View#verdict} says whether it has quorum. Until a node
  * has noticed that it is cut off, its last view is out of date; {@link io.totemic.Quorum#lease} tells that from any
- * thread. Nodes that do not open {@code Members} are in no view.
+ * thread. Nodes that do not open {@code Members} are in no view, nor are those whose attributes this node cannot read.
  */
 public final class Members {
 

@@ -28,6 +28,7 @@ import io.totemic.protocol.group.SendResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
@@ -50,6 +51,7 @@ final class MembersActor extends AbstractBehavior<Command> {
     private Group<Introduction> group;
     private GroupConfiguration configuration;
     private long incarnation;
+    private boolean isRegular;
     private View latest;
 
     MembersActor(final ActorContext<Command> context, final TotemicNode node, final Map<String, String> attributes) {
@@ -123,11 +125,17 @@ final class MembersActor extends AbstractBehavior<Command> {
 
     private Behavior<Command> onEvent(final GroupEvent<Introduction> event) {
         if (event instanceof GroupEvent.ConfigurationChanged<Introduction> changed) {
-            if (changed.configuration().isRegular()) {
+            isRegular = changed.configuration().isRegular();
+            if (isRegular) {
                 onConfiguration(changed);
             }
         } else if (event instanceof GroupEvent.Delivered<Introduction> delivered) {
-            introductions.onIntroduction(delivered.sender(), delivered.message());
+            introductions.onIntroduction(
+                    delivered.sender(), Objects.requireNonNullElse(delivered.message(), Introduction.UNREADABLE));
+            publish();
+        } else if (event instanceof GroupEvent.Unreadable<Introduction> unreadable) {
+            // Otherwise there would be no further view as long as its sender is there.
+            introductions.onIntroduction(unreadable.sender(), Introduction.UNREADABLE);
             publish();
         }
         return this;
@@ -149,7 +157,8 @@ final class MembersActor extends AbstractBehavior<Command> {
 
     /** Sends what this node says of itself, as soon as there is capacity. */
     private Behavior<Command> introduce() {
-        if (self != null && group != null) {
+        // The incarnation is known with the first configuration.
+        if (self != null && group != null && configuration != null) {
             final Group<Introduction> joined = group;
             final ActorRef<Command> receiver = getContext().getSelf();
             joined.multicast(new Introduction(self.name(), self.address(), incarnation, attributes))
@@ -164,9 +173,17 @@ final class MembersActor extends AbstractBehavior<Command> {
     }
 
     private void publish() {
+        if (!isRegular) {
+            // The parts of a ring that has ended deliver different messages.
+            return;
+        }
         introductions.complete().ifPresent(introduced -> {
             final TreeMap<NodeId, Member> members = new TreeMap<>();
-            introduced.forEach((member, said) -> members.put(member.node(), memberOf(member, said)));
+            introduced.forEach((member, said) -> {
+                if (said.hasAllFields()) {
+                    members.put(member.node(), memberOf(member, said));
+                }
+            });
             final View view = new View(configuration.ringId(), configuration.verdict(), members);
             if (!view.equals(latest)) {
                 latest = view;
