@@ -7,10 +7,13 @@ package io.totemic.simulation.histories;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -23,6 +26,10 @@ import java.util.function.Predicate;
 final class CarefulFaults {
 
     private static final int INTERVAL_MAX_MS = 1_200;
+    private static final int JUMP_MAX_MS = 5_000;
+    /** One step in this many is accompanied by the jump of a clock. */
+    private static final int JUMPING = 8;
+
     private static final Duration CATCH_UP = Duration.ofSeconds(4);
 
     private final SimulatedCluster cluster;
@@ -30,6 +37,10 @@ final class CarefulFaults {
     private final Predicate<NodeId> isKnowing;
     private final int pauseMaxMs;
     private final TreeMap<Integer, Duration> pausedUntil = new TreeMap<>();
+    private final TreeMap<String, Long> counts = new TreeMap<>();
+    private Duration allAwakeAt = Duration.ZERO;
+    private Duration hastyUntil = Duration.ZERO;
+    private boolean hasClockJumps;
 
     /**
      * Faults for this cluster.
@@ -44,6 +55,17 @@ final class CarefulFaults {
         this.pauseMaxMs = pauseMaxMs;
     }
 
+    /** Lets the clocks of nodes jump, too. Returns this object. */
+    CarefulFaults withClockJumps() {
+        hasClockJumps = true;
+        return this;
+    }
+
+    /** How many faults were injected, by their kind. */
+    SortedMap<String, Long> counts() {
+        return counts;
+    }
+
     /**
      * Runs the cluster for {@code duration} under faults, and sometimes runs {@code quiet} in place of the next fault.
      * Then heals the cluster and starts all nodes.
@@ -53,6 +75,9 @@ final class CarefulFaults {
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
         while (cluster.now().compareTo(end) < 0) {
             cluster.runFor(Duration.ofMillis(20 + random.nextInt(INTERVAL_MAX_MS)));
+            if (hasClockJumps && random.nextInt(JUMPING) == 0) {
+                jumpClock(anyNode());
+            }
             final int lot = random.nextInt(25);
             if (lot == 24) {
                 // Otherwise a node that does not hear its successor in the ring would keep missing that node's frames.
@@ -80,6 +105,7 @@ final class CarefulFaults {
             final NodeSet one = SimulatedCluster.nodes(anyNode());
             final NodeSet other = SimulatedCluster.nodes(anyNode());
             cluster.cut(one, other);
+            count("cuts");
         } else {
             cluster.mend(cluster.all(), cluster.all());
             cluster.degrade(
@@ -90,13 +116,30 @@ final class CarefulFaults {
     /** Does not pause a node that may still be late after its last pause. */
     private void pause(final int node) {
         if (cluster.now().compareTo(pausedUntil.getOrDefault(node, Duration.ZERO)) >= 0) {
-            final Duration pause = Duration.ofMillis(50 + random.nextInt(pauseMaxMs - 50));
+            final int drawnMs = 50 + random.nextInt(pauseMaxMs - 50);
+            final Duration pause = Duration.ofMillis(cluster.now().compareTo(hastyUntil) < 0 ? drawnMs / 2 : drawnMs);
             cluster.pause(node, pause);
+            count("pauses");
+            allAwakeAt = Collections.max(List.of(allAwakeAt, cluster.now().plus(pause)));
             pausedUntil.put(node, cluster.now().plus(pause).plus(CATCH_UP));
         }
     }
 
+    /**
+     * A jump cuts short the time for consensus, which is half of the longest pause that locks tolerate. So no clock
+     * jumps during a pause, and pauses soon after a jump are half as long.
+     */
+    private void jumpClock(final int node) {
+        if (cluster.view(node).isUp() && cluster.now().compareTo(allAwakeAt) >= 0) {
+            final Duration jump = Duration.ofMillis(1 + random.nextInt(JUMP_MAX_MS));
+            cluster.act(new Action.JumpClock(NodeId.of(node), jump.toNanos()));
+            count("clock jumps");
+            hastyUntil = cluster.now().plus(CATCH_UP);
+        }
+    }
+
     private void partition() {
+        count("partitions");
         final List<List<Integer>> parts = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         final int count = random.nextInt(4) == 0 ? 3 : 2;
         cluster.all().forEach(node -> parts.get(random.nextInt(count)).add(node.value()));
@@ -112,6 +155,7 @@ final class CarefulFaults {
         if (!cluster.view(node).isUp() || !canBeMissed(id)) {
             return;
         }
+        count("restarts");
         if (isLeave) {
             cluster.leave(node);
         } else {
@@ -134,6 +178,10 @@ final class CarefulFaults {
                 .filter(each -> !each.equals(node) && isKnowing.test(each))
                 .count();
         return left > cluster.all().size() / 2;
+    }
+
+    private void count(final String kind) {
+        counts.merge("faults: " + kind, 1L, Long::sum);
     }
 
     private int anyNode() {

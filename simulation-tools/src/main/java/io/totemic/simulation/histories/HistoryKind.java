@@ -76,6 +76,22 @@ public enum HistoryKind {
         }
     },
 
+    /** A {@code ReplicatedMap} of 64 MiB, which is sent to a node while clients use it and a fault happens. */
+    LARGE_MAP {
+        @Override
+        History begin(final SimulatedCluster cluster) {
+            return new LargeMapHistory(cluster);
+        }
+    },
+
+    /** A lock table of 64 MiB, which is sent to a node while clients use it and a fault happens. */
+    LARGE_LOCK_TABLE {
+        @Override
+        History begin(final SimulatedCluster cluster) {
+            return new LargeLockHistory(cluster);
+        }
+    },
+
     /** A replicated state on nodes that are restarted one after another: what was answered as done must not be lost. */
     ROLLING_RESTARTS {
         @Override

@@ -81,7 +81,7 @@ final class LockClient extends AbstractBehavior<Object> {
                 .onMessage(LockTable.NotGranted.class, m -> end("refusals: " + m.reason()))
                 .onMessage(LockTable.Released.class, m -> end("releases"))
                 .onMessage(LockTable.Lost.class, m -> {
-                    history.ended(self, m.key());
+                    history.lost(self, m.key());
                     timers.cancel(Enough.class);
                     return end("losses");
                 })
@@ -102,8 +102,8 @@ final class LockClient extends AbstractBehavior<Object> {
                         default -> Duration.ofMillis(1 + random.nextInt(PATIENCE_MAX_MS));
                     };
             isReleased = false;
-            history.requested(self);
             final String key = LockHistory.name(random.nextInt(LockHistory.KEYS));
+            history.requested(self, key, mode);
             table.tell(new LockTable.Acquire(key, mode, patience, owner));
             if (patience == null && random.nextInt(10) == 0) {
                 // Withdraws its request, wherever that is.

@@ -7,6 +7,7 @@ package io.totemic.simulation.histories;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import io.totemic.simulation.kit.PerNode;
@@ -19,21 +20,33 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * A run of clients that share and exclude each other by the locks of a table, while all kinds of faults happen.
  *
  * <p>A client holds a lock from its grant until it is notified of a suspension or loss, releases the lock, or crashes
  * with its node.
+ *
+ * <ul>
+ *   <li>What clients are told is linearizable and fair ({@link LockLog}).
+ *   <li>By the clock, no two holders exclude each other, unless pauses are long.
+ *   <li>A lock is lost only if others had quorum without its node, or too few of them knew the table.
+ *   <li>Each request is answered, and in the end all locks are free.
+ * </ul>
  */
 final class LockHistory implements History {
 
     static final int KEYS = 3;
     private static final int CLIENTS_OF_NODE = 2;
-    private static final Duration FIRST = Duration.ofSeconds(9);
+    private static final Duration FIRST = Duration.ofSeconds(4);
     private static final Duration FAULTS = Duration.ofSeconds(25);
-    private static final Duration QUIET = Duration.ofSeconds(9);
-    private static final Duration LAST = Duration.ofSeconds(30);
+    private static final Duration QUIET = Duration.ofSeconds(7);
+    private static final Duration HEALED = Duration.ofSeconds(3);
+    private static final Duration SOON = Duration.ofSeconds(1);
+
+    /** Enough for each client to hold its last lock, one after another. */
+    private static final Duration LAST_FOR_NODE = Duration.ofSeconds(15);
 
     /**
      * Less than twice the time for consensus: the others need it once for a ring without the paused node, and the
@@ -59,6 +72,9 @@ final class LockHistory implements History {
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final TreeSet<Long> busy = new TreeSet<>();
     private final List<String> mistakes = new ArrayList<>();
+    private final TreeSet<NodeId> knowing = new TreeSet<>();
+    private final LockLog log;
+    private final RingLog rings;
     private long clientNumbers;
     private boolean isClosed;
 
@@ -66,6 +82,8 @@ final class LockHistory implements History {
     LockHistory(final SimulatedCluster cluster, final boolean hasLongPauses) {
         this.cluster = cluster;
         this.hasLongPauses = hasLongPauses;
+        log = new LockLog(cluster);
+        rings = new RingLog(cluster, knowing::contains);
         isForgetful = cluster.random().nextBoolean();
         isHeldLong = cluster.random().nextBoolean();
     }
@@ -82,25 +100,42 @@ final class LockHistory implements History {
 
     @Override
     public List<String> run() {
+        return run(tables -> {
+            final int pauseMaxMs = hasLongPauses ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS;
+            final CarefulFaults faults = new CarefulFaults(cluster, node -> !isForgetful, pauseMaxMs).withClockJumps();
+            faults.inject(FAULTS, () -> cluster.runFor(QUIET));
+            counts.putAll(faults.counts());
+        });
+    }
+
+    /** Runs the history with other faults, after which the cluster must be healed and all nodes started. */
+    List<String> run(final Consumer<PerNode<LockTable.Command>> faults) {
         final PerNode<LockTable.Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
         for (int i = 0; i < CLIENTS_OF_NODE; i++) {
             cluster.spawnOnEach("client-" + i, node -> {
                 final Client client = new Client(node.self(), ++clientNumbers);
+                knowing.remove(node.self());
                 clients.put(client.number(), client);
                 return LockClient.create(client, tables.on(node.self().value()), this);
             });
         }
         cluster.start().awaitOneRing().runFor(FIRST);
-        new CarefulFaults(cluster, node -> !isForgetful, hasLongPauses ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS)
-                .inject(FAULTS, () -> cluster.runFor(QUIET));
         final long before = counts.getOrDefault("grants", 0L);
-        cluster.settle().runFor(QUIET);
-        if (counts.getOrDefault("grants", 0L) == before) {
-            mistakes.add("Progress: nobody was granted a lock on the settled ring");
-        }
+        faults.accept(tables);
+        counts.put("grants under faults", counts.getOrDefault("grants", 0L) - before);
+        cluster.awaitOneRing().runFor(HEALED);
         isClosed = true;
-        cluster.runFor(LAST);
+        removeCrashed();
+        final Duration end =
+                cluster.now().plus(LAST_FOR_NODE.multipliedBy(cluster.all().size()));
+        while (!busy.isEmpty() && cluster.now().compareTo(end) < 0) {
+            cluster.runFor(SOON);
+        }
+        cluster.runFor(SOON);
         expectFree(tables);
+        expectGrants(tables);
+        counts.putAll(rings.counts());
+        mistakes.addAll(log.check());
         return mistakes;
     }
 
@@ -114,11 +149,22 @@ final class LockHistory implements History {
             for (int key = 0; key < KEYS; key++) {
                 final Probe<LockTable.State> state = cluster.probe(LockTable.State.class);
                 tables.tell(node.value(), new LockTable.GetState(name(key), state.ref()));
-                state.await(1, Duration.ofSeconds(1));
+                state.await(1, SOON);
                 if (!state.last().equals(new LockTable.State(Role.SERVING, List.of(), 0))) {
                     mistakes.add("Free: at the end lock " + name(key) + " is " + state.last() + " on node " + node);
                 }
             }
+        }
+    }
+
+    /** A lock that looks free could still wait for a lost holder. */
+    private void expectGrants(final PerNode<LockTable.Command> tables) {
+        final Probe<LockTable.Event> owner = cluster.probe(LockTable.Event.class);
+        for (int key = 0; key < KEYS; key++) {
+            tables.tell(1, new LockTable.Acquire(name(key), Mode.EXCLUSIVE, Duration.ZERO, owner.ref()));
+        }
+        if (!owner.await(KEYS, SOON).stream().allMatch(LockTable.Granted.class::isInstance)) {
+            mistakes.add("Progress: at the end, requests for all locks are answered with " + owner.received());
         }
     }
 
@@ -141,17 +187,25 @@ final class LockHistory implements History {
         return isClosed;
     }
 
-    void requested(final Client client) {
+    void requested(final Client client, final String key, final Mode mode) {
+        log.requested(client, key, mode);
         busy.add(client.number());
     }
 
     void answered(final Client client, final String what) {
         count(what);
         busy.remove(client.number());
+        if (log.isOpen(client)) {
+            log.answered(client);
+        } else {
+            mistakes.add("Answers: " + client + " is answered without a request: " + what);
+        }
     }
 
     void granted(final Client client, final String key, final Mode mode, final Place token) {
         count("grants");
+        knowing.add(client.node());
+        log.granted(client, token);
         removeCrashed();
         final Grant grant = new Grant(mode, token, cluster.now());
         final Grant before = last.put(key, grant);
@@ -178,7 +232,16 @@ final class LockHistory implements History {
         return order > 0 || (order == 0 && (isAgain || (grant.mode == Mode.SHARED && before.mode == Mode.SHARED)));
     }
 
+    void lost(final Client client, final String key) {
+        final RingId since = log.grantedOn(client);
+        if (since != null && rings.hasStayed(client.node(), since)) {
+            mistakes.add("Kept: " + client + " loses " + key + " at " + cluster.now() + ", but was never away");
+        }
+        ended(client, key);
+    }
+
     void ended(final Client client, final String key) {
+        log.stopped(client);
         held.getOrDefault(key, new TreeMap<>()).remove(client.number());
     }
 

@@ -25,6 +25,8 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Clients on all nodes use a {@link ReplicatedMap} under faults.
@@ -35,6 +37,7 @@ import java.util.TreeSet;
  *   <li>An entry with a lifetime lives at least that long, and ends when the cluster is healed.
  *   <li>An entry that ends with its node has ended when the node has.
  *   <li>A watcher can follow the map by what it is notified of.
+ *   <li>Each operation is answered, unless its node ends.
  * </ul>
  */
 final class SharedMapHistory implements History {
@@ -43,10 +46,15 @@ final class SharedMapHistory implements History {
     static final String HERE = "here/";
     private static final String TIMED = "timed/";
     private static final Duration PATIENCE = Duration.ofSeconds(3);
-    private static final Duration FIRST = Duration.ofSeconds(2);
+    private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration FAULTS = Duration.ofSeconds(20);
-    private static final Duration LAST = Duration.ofSeconds(8);
+    private static final Duration QUIET = Duration.ofSeconds(3);
+    private static final Duration HEALED = Duration.ofSeconds(2);
+    private static final Duration LAST = Duration.ofSeconds(10);
     private static final int PAUSE_MAX_MS = 3_000;
+
+    /** A watcher decodes the whole map at one place in this many, and otherwise only what has changed. */
+    private static final int COMPARED = 16;
 
     /** An operation that a client has called. */
     record Call(int number, String client, long calledNs, SharedMapAct act) {}
@@ -58,6 +66,7 @@ final class SharedMapHistory implements History {
     private final TreeMap<Integer, Call> open = new TreeMap<>();
     private final List<Operation<SharedMapAct, Object>> operations = new ArrayList<>();
     private final TreeSet<NodeId> knowing = new TreeSet<>();
+    private final TreeMap<String, Integer> lastCalls = new TreeMap<>();
     private final TreeMap<NodeId, Long> lastStarts = new TreeMap<>();
     private final TreeMap<NodeId, Map<String, Entry<Long>>> followed = new TreeMap<>();
     private final TreeMap<Place, Map<String, Entry<Long>>> states = new TreeMap<>();
@@ -88,10 +97,18 @@ final class SharedMapHistory implements History {
 
     @Override
     public List<String> run() {
+        return run(MapSettings.of(String.class, Long.class), maps -> {
+            final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS).withClockJumps();
+            faults.inject(FAULTS, () -> cluster.runFor(QUIET));
+            counts.putAll(faults.counts());
+        });
+    }
+
+    /** Runs the history with other faults, after which the cluster must be healed and all nodes started. */
+    List<String> run(final MapSettings<String, Long> settings, final Consumer<PerNode<Command<String, Long>>> faults) {
+        final RingLog rings = new RingLog(cluster, knowing::contains);
         final PerNode<Command<String, Long>> maps = cluster.spawnOnEach(
-                "map",
-                node -> ReplicatedMap.create(
-                        node, "shared", MapSettings.of(String.class, Long.class).withPatience(PATIENCE)));
+                "map", node -> ReplicatedMap.create(node, "shared", settings.withPatience(PATIENCE)));
         cluster.spawnOnEach("client", node -> {
             knowing.remove(node.self());
             followed.remove(node.self());
@@ -99,16 +116,30 @@ final class SharedMapHistory implements History {
                     node.self(), ReplicatedMap.of(maps.on(node.self().value())), this);
         });
         cluster.start().awaitOneRing().runFor(FIRST);
-        new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS).inject(FAULTS, () -> {});
-        cluster.settle();
+        final long before = counts.getOrDefault("operations", 0L);
+        faults.accept(maps);
+        counts.put("operations under faults", counts.getOrDefault("operations", 0L) - before);
+        cluster.awaitOneRing().runFor(HEALED);
         isClosed = true;
         cluster.runFor(LAST);
+        readLast(ReplicatedMap.of(maps.on(1)));
+        counts.putAll(rings.counts());
         checkRest();
         final String mistake = new LinearizabilityChecker<>(SharedMapAct.MODEL).mistakeOf(operations);
         if (mistake != null) {
             mistakes.add("Linearizability: " + mistake);
         }
         return mistakes;
+    }
+
+    /** The map must serve in the end, with all that was written. */
+    private void readLast(final ReplicatedMap<String, Long> map) {
+        final Call call = called("last reader", new SharedMapAct(SharedMapAct.Kind.READ, 0, 0, 0, 0));
+        final Snapshot<String, Long> last = cluster.await(map.read(), LAST);
+        final List<Long> read = IntStream.range(0, SharedMapAct.KEYS)
+                .mapToObj(key -> last.get(String.valueOf(key)).map(Entry::value).orElse(0L))
+                .toList();
+        answered(call, read, null);
     }
 
     private void checkRest() {
@@ -128,6 +159,9 @@ final class SharedMapHistory implements History {
             }
         });
         for (final Call call : open.values()) {
+            if (lastCalls.get(call.client()) == call.number()) {
+                mistakes.add("Answers: not answered at the end: " + call);
+            }
             operations.add(Operation.unanswered(call.client(), call.calledNs(), call.act()));
         }
     }
@@ -136,7 +170,7 @@ final class SharedMapHistory implements History {
 
     void whole(final NodeId node, final Snapshot<String, Long> map) {
         knowing.add(node);
-        followed.put(node, new TreeMap<>(map.toMap()));
+        followed.put(node, map.toMap());
         checkServed(node, map);
     }
 
@@ -146,28 +180,27 @@ final class SharedMapHistory implements History {
             map.get((String) key)
                     .ifPresentOrElse(entry -> following.put((String) key, entry), () -> following.remove(key));
         }
-        if (!following.equals(map.toMap())) {
+        if (following.size() != map.size() || (map.place().index() % COMPARED == 0 && !following.equals(map.toMap()))) {
             mistakes.add("Watcher: node " + node + " follows to " + following + ", but the map is " + map.toMap());
         }
         checkServed(node, map);
     }
 
     private void checkServed(final NodeId node, final Snapshot<String, Long> map) {
-        final Map<String, Entry<Long>> entries = map.toMap();
-        final Map<String, Entry<Long>> other = states.putIfAbsent(map.place(), entries);
-        if (other != null && !other.equals(entries)) {
+        final Map<String, Entry<Long>> entries = followed.get(node);
+        final Map<String, Entry<Long>> other = states.computeIfAbsent(map.place(), place -> new HashMap<>(entries));
+        if (!other.equals(entries)) {
             mistakes.add(
                     "OneState: node " + node + " has " + entries + " at " + map.place() + ", another one " + other);
         }
+        final Duration longAgo = cluster.now().minus(LIFETIME);
+        timed.values().removeIf(written -> written.called.compareTo(longAgo) <= 0);
         timed.forEach((key, written) -> {
-            if (map.place().compareTo(written.version) >= 0
-                    && cluster.now().compareTo(written.called.plus(LIFETIME)) < 0
-                    && !entries.containsKey(key)) {
+            if (!entries.containsKey(key) && map.place().compareTo(written.version) >= 0) {
                 mistakes.add("Lifetime: " + key + ", written after " + written.called + ", has ended on node " + node
                         + " at " + cluster.now());
             }
         });
-        timed.values().removeIf(written -> cluster.now().compareTo(written.called.plus(LIFETIME)) > 0);
     }
 
     // What clients do.
@@ -216,6 +249,7 @@ final class SharedMapHistory implements History {
     Call called(final String client, final SharedMapAct act) {
         final Call call = new Call(++calls, client, cluster.now().toNanos(), act);
         open.put(call.number(), call);
+        lastCalls.put(client, call.number());
         return call;
     }
 

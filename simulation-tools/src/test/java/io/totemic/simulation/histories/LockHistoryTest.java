@@ -7,17 +7,28 @@ package io.totemic.simulation.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.simulation.kit.Seeds;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class LockHistoryTest {
 
     @Test
     void shouldExcludeAndGoOnWhateverHappens() {
+        final Map<String, Long> counts = new TreeMap<>();
         Seeds.ofNodes(5).count(3).check(cluster -> {
             final LockHistory history = new LockHistory(cluster, false);
             assertThat(history.run()).isEmpty();
             assertThat(history.counts().get("grants")).isGreaterThan(20);
+            history.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
         });
+        assertThat(List.of(
+                        "faults: partitions",
+                        "faults: restarts",
+                        "faults: clock jumps",
+                        "rings: into which a minority has merged"))
+                .allSatisfy(what -> assertThat(counts.get(what)).as(what).isPositive());
     }
 
     @Test

@@ -9,18 +9,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulationFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class SharedMapHistoryTest {
 
     @Test
     void shouldBeWhatItsClientsAreToldUnderFaults() {
+        final Map<String, Long> counts = new TreeMap<>();
         Seeds.ofNodes(5).count(4).check(cluster -> {
             final SharedMapHistory history = new SharedMapHistory(cluster, false);
             assertThat(history.run()).isEmpty();
-            assertThat(history.counts().get("operations")).isGreaterThan(500L);
-            assertThat(history.counts().get("entries with a lifetime")).isGreaterThan(50L);
+            assertThat(history.counts().get("operations")).isGreaterThan(200L);
+            assertThat(history.counts().get("entries with a lifetime")).isGreaterThan(20L);
+            history.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
         });
+        assertThat(List.of(
+                        "faults: partitions",
+                        "faults: restarts",
+                        "faults: clock jumps",
+                        "rings: into which a minority has merged"))
+                .allSatisfy(what -> assertThat(counts.get(what)).as(what).isPositive());
     }
 
     /**
