@@ -37,6 +37,7 @@ import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -191,7 +192,17 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                     holder = m.holder();
                     return this;
                 })
+                .onSignal(PostStop.class, signal -> onStopped())
                 .build();
+    }
+
+    /** The application may outlive a node that has failed. Its locks and singletons must not. */
+    private Behavior<ProtocolMessage> onStopped() {
+        lease.quorate(false);
+        if (core.status().verdict().isQuorate()) {
+            tell(new VoteQuorum.VerdictChanged(core.status().pending()));
+        }
+        return this;
     }
 
     private Behavior<ProtocolMessage> applied() {
