@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.lock.core.TableState;
 import io.totemic.protocol.NodeId;
@@ -196,5 +197,11 @@ public final class LockTable {
             context.getSelf().tell(new Watched(new RingWatch.DelayKnown(takeoverDelay)));
             return LockTableActor.create(node, name);
         });
+    }
+
+    /** Spawns a table that lasts as long as its node. */
+    static ActorRef<Command> open(final Totemic totemic, final String name) {
+        totemic.replicas().expect(GROUP_PREFIX + name);
+        return totemic.spawn(create(totemic, name), "totemic-locks");
     }
 }

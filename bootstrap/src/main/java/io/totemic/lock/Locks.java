@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.Totemic;
 import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
@@ -28,6 +29,11 @@ public final class Locks {
     /** The locks of the table on this node. */
     public Locks(final ActorRef<Command> table) {
         this.table = table;
+    }
+
+    /** Opens the table of this name on this node. Open it once, and on each node. */
+    public static Locks open(final Totemic totemic, final String name) {
+        return new Locks(LockTable.open(totemic, name));
     }
 
     /** What became of a request for a lock. */
