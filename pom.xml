@@ -52,6 +52,7 @@
     <module>benchmarks</module>
     <module>tla</module>
     <module>examples</module>
+    <module>examples-spring</module>
     <module>fuzz</module>
     <module>relocations</module>
   </modules>
@@ -87,6 +88,7 @@
     <!-- the one that micrometer-registry-prometheus brings -->
     <prometheus-metrics.version>1.4.3</prometheus-metrics.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
     <tlatools.version>1.1.0</tlatools.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
@@ -322,6 +324,8 @@
               <skipAttach>true</skipAttach>
               <!-- of all modules, whether they are published or not -->
               <skipNotDeployed>false</skipNotDeployed>
+              <!-- but without this example, so that no scanner takes Spring for a part of Totemic -->
+              <excludeArtifactId>totemic-examples-spring</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

@@ -6,7 +6,11 @@ package io.totemic.examples;
 
 import io.totemic.examples.chat.ChatNode;
 import io.totemic.examples.counter.CounterNode;
+import io.totemic.examples.daily.DailyJobNode;
+import io.totemic.examples.idempotency.PaymentsNode;
+import io.totemic.examples.leader.LeaderNode;
 import io.totemic.examples.orders.OrderBookNode;
+import io.totemic.examples.ratelimit.RateLimitNode;
 import io.totemic.examples.settings.SettingsNode;
 import io.totemic.examples.singleton.SingletonNode;
 import io.totemic.examples.supervised.ThermometerNode;
@@ -27,7 +31,11 @@ public final class Examples {
     private static final Map<String, Example> ALL = new TreeMap<>(Map.of(
             "chat", ChatNode::main,
             "counter", CounterNode::main,
+            "daily", DailyJobNode::main,
+            "idempotency", PaymentsNode::main,
+            "leader", LeaderNode::main,
             "orders", OrderBookNode::main,
+            "ratelimit", RateLimitNode::main,
             "settings", SettingsNode::main,
             "singleton", SingletonNode::main,
             "supervised", ThermometerNode::main));
@@ -38,8 +46,9 @@ public final class Examples {
     public static void main(final String[] arguments) throws Exception {
         final Example example = arguments.length == 0 ? null : ALL.get(arguments[0].toLowerCase(Locale.ROOT));
         if (example == null || arguments.length < 2 || !arguments[1].matches("[123]")) {
+            // The script starts the example for Spring Boot itself, from another module.
             System.err.println("usage: ./totemic example {" + String.join("|", ALL.keySet())
-                    + "} {1|2|3} [more], one terminal for each node; see docs/guide.md");
+                    + "|spring} {1|2|3} [more], one terminal for each node; see docs/guide.md");
             System.exit(2);
         } else {
             example.run(Arrays.copyOfRange(arguments, 1, arguments.length));

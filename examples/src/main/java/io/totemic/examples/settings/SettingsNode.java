@@ -8,10 +8,7 @@ import io.totemic.Totemic;
 import io.totemic.examples.ExampleSystem;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Event;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -30,15 +27,10 @@ public final class SettingsNode {
                 ReplicatedMap.open(Totemic.get(system), "settings", SharedSettings.MAP);
         map.watch(system);
         final SharedSettings settings = new SharedSettings(map);
-        final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = input.readLine(); line != null; line = input.readLine()) {
+        ExampleSystem.eachLine(system, line -> {
             if (!line.isBlank()) {
-                settings.change(line).exceptionally(failure -> {
-                    System.out.println(failure.getCause().getMessage());
-                    return false;
-                });
+                ExampleSystem.showFailure(settings.change(line));
             }
-        }
-        system.terminate();
+        });
     }
 }

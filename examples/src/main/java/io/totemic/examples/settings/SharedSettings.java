@@ -37,7 +37,7 @@ public final class SharedSettings {
 
     /**
      * Makes all changes of a line or none: {@code name=value name=value}. A name without a value is removed. Completes
-     * when every node has the changes or will have them before it answers anything.
+     * when the changes are made; other nodes may show them a moment later.
      */
     public CompletionStage<Boolean> change(final String line) {
         final List<Write<String, String>> writes = Arrays.stream(line.strip().split("\\s+"))
@@ -54,6 +54,11 @@ public final class SharedSettings {
     /** The value of a setting as this node knows it, without waiting. */
     public String get(final String name, final String otherwise) {
         return map.local().get(name).map(Entry::value).orElse(otherwise);
+    }
+
+    /** All settings as this node knows them. Read those that belong together from one result. */
+    public Snapshot<String, String> current() {
+        return map.local();
     }
 
     /** A watcher that shows the settings whenever they have changed. */

@@ -6,6 +6,7 @@ package io.totemic.examples.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.examples.Services;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.Watch;
@@ -15,6 +16,8 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 final class SharedSettingsTest {
 
@@ -43,5 +46,30 @@ final class SharedSettingsTest {
                         "changed [limit]: unit=s");
         assertThat(settings.get("unit", "ms")).isEqualTo("s");
         assertThat(settings.get("limit", "10")).isEqualTo("10");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3, systemPerNode = true)
+    void shouldNeverShowHalfAChange(final SimulatedCluster cluster) {
+        final Services<SharedSettings> all = new Services<>(
+                cluster,
+                SOON,
+                totemic -> new SharedSettings(ReplicatedMap.open(totemic, "settings", SharedSettings.MAP)));
+        final Set<String> seen = new TreeSet<>();
+        all.repeat(settings -> {
+            final var current = settings.current();
+            assertThat(current.get("least")).isEqualTo(current.get("most"));
+            seen.add(settings.get("least", ""));
+            final int value = cluster.random().nextInt();
+            settings.change("least=" + value + " most=" + value);
+        });
+
+        all.disturb();
+        all.repeat(settings -> {});
+        cluster.runFor(SOON);
+
+        assertThat(seen).hasSizeGreaterThan(20);
+        assertThat(all.on(1).current().toMap())
+                .isEqualTo(all.on(2).current().toMap())
+                .isEqualTo(all.on(3).current().toMap());
     }
 }
