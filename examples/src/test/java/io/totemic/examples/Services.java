@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** An object without actors on each simulated node, created again at each start. Needs {@code systemPerNode}. */
@@ -57,5 +58,11 @@ public final class Services<T> {
         cluster.injectFaults(FaultProfile.PAUSES, time).settle();
         final int victim = 1 + cluster.random().nextInt(cluster.all().size());
         cluster.crash(victim).runFor(time).start(victim).settle();
+    }
+
+    /** All nodes lose power, and start again. */
+    public void failPower() {
+        final int[] all = IntStream.rangeClosed(1, cluster.all().size()).toArray();
+        cluster.crash(all).start(all).awaitOneRing().runFor(STARTED);
     }
 }

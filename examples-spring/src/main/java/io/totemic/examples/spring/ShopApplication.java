@@ -9,7 +9,6 @@ import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -32,7 +31,7 @@ public class ShopApplication {
                 "settings",
                 MapSettings.of(String.class, String.class)
                         .withPatience(Duration.ofSeconds(5))
-                        .withNewLife(NewLife.WHEN_COMPLETE));
+                        .durable());
     }
 
     @Bean

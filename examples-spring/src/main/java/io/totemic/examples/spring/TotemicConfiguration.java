@@ -36,7 +36,9 @@ class TotemicConfiguration implements DisposableBean {
         system = ActorSystem.create(
                 Behaviors.empty(),
                 "totemic",
-                ConfigFactory.parseMap(properties).atKey("totemic").withFallback(ConfigFactory.load()));
+                ConfigFactory.load(ConfigFactory.parseMap(properties)
+                        .atKey("totemic")
+                        .withFallback(ConfigFactory.defaultApplication())));
     }
 
     /** Does not wait for a ring. A wrong configuration or a port in use fails the start of the application. */

@@ -11,7 +11,6 @@ import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Optional;
@@ -25,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 public final class DailyJob {
 
     private static final MapSettings<String, LocalDate> LAST_DAYS =
-            MapSettings.of(String.class, LocalDate.class).withNewLife(NewLife.WHEN_COMPLETE);
+            MapSettings.of(String.class, LocalDate.class).durable();
 
     /** What is done each day. */
     @FunctionalInterface

@@ -8,7 +8,6 @@ import io.totemic.Totemic;
 import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +17,7 @@ import java.util.function.Supplier;
 public final class IdempotentRequests {
 
     private static final MapSettings<String, Execution> EXECUTIONS =
-            MapSettings.of(String.class, Execution.class).withNewLife(NewLife.WHEN_COMPLETE);
+            MapSettings.of(String.class, Execution.class).durable();
 
     /** What the map has under a key; the answer is null until it is known. */
     public record Execution(String request, String answer) {}

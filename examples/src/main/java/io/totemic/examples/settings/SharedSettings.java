@@ -12,7 +12,6 @@ import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.Whole;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Write;
-import io.totemic.replicated.core.NewLife;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -24,9 +23,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Settings of a service, which operators change on any node. Settings that belong together change together. */
 public final class SharedSettings {
 
-    /** After all nodes of an example were stopped, there are no settings again. */
+    /** The settings are still there after all nodes were stopped. */
     static final MapSettings<String, String> MAP =
-            MapSettings.of(String.class, String.class).withNewLife(NewLife.WHEN_COMPLETE);
+            MapSettings.of(String.class, String.class).durable();
 
     private final ReplicatedMap<String, String> map;
 

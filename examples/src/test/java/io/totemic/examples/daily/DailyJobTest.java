@@ -72,8 +72,12 @@ final class DailyJobTest {
         cluster.runFor(FAIL_OVER);
         runs.get(2).complete(true);
         cluster.start(1).runFor(FAIL_OVER);
+        jobs.failPower();
 
         assertThat(runs).hasSize(3);
+        jobs.repeat(job -> job.runIfDue(MONDAY.plusDays(1)));
+        cluster.runFor(FAIL_OVER);
+        assertThat(runs).as("on the next day").hasSize(4);
     }
 
     private static Services<DailyJob> jobs(final SimulatedCluster cluster, final DailyJob.Work work) {

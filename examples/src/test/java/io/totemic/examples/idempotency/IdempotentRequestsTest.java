@@ -44,8 +44,10 @@ final class IdempotentRequestsTest {
         });
 
         payments.disturb();
+        final int paidBefore = paid.size();
+        payments.failPower();
 
-        assertThat(paid).doesNotHaveDuplicates().hasSizeGreaterThan(20);
+        assertThat(paid).doesNotHaveDuplicates().hasSizeGreaterThan(Math.max(20, paidBefore));
         assertThat(receipts).hasSizeGreaterThan(paid.size()).allMatch(receipt -> receipt.getValue()
                 .equals("receipt " + paid.indexOf(receipt.getKey())));
     }

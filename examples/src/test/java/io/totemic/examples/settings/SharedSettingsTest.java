@@ -67,8 +67,11 @@ final class SharedSettingsTest {
         all.repeat(settings -> {});
         cluster.runFor(SOON);
 
+        final var last = all.on(1).current().toMap();
+        all.failPower();
+
         assertThat(seen).hasSizeGreaterThan(20);
-        assertThat(all.on(1).current().toMap())
+        assertThat(last)
                 .isEqualTo(all.on(2).current().toMap())
                 .isEqualTo(all.on(3).current().toMap());
     }
