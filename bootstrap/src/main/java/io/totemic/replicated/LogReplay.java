@@ -22,13 +22,8 @@ final class LogReplay<S, C> {
 
     private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
 
-    /**
-     * What was found.
-     *
-     * @param snapshotBytes length of the snapshot in the file
-     * @param entryBytes length of the entries after it
-     */
-    record Loaded<S>(S state, Recovered recovered, String path, long snapshotBytes, long entryBytes) {}
+    /** What was found in the file at {@code path}. */
+    record Loaded<S>(S state, Recovered recovered, String path) {}
 
     private final String group;
     private final StateMachine<S, C, ?> machine;
@@ -38,7 +33,6 @@ final class LogReplay<S, C> {
     private Version version = Version.UNKNOWN;
     private int replicas;
     private long snapshotBytes;
-    private long entryBytes;
     private long entries;
 
     LogReplay(final String group, final StateMachine<S, C, ?> machine, final ReplicationSettings<S, C> settings) {
@@ -85,8 +79,7 @@ final class LogReplay<S, C> {
             REPLICA.info("{}: read a snapshot of {} bytes and {} entries from {}", group, snapshotBytes, entries, file);
             origin = isFirst ? Provenance.Origin.INTACT : Provenance.Origin.REOPENED;
         }
-        return new Loaded<>(
-                state, new Recovered(version, origin, replicas), file.toString(), snapshotBytes, entryBytes);
+        return new Loaded<>(state, new Recovered(version, origin, replicas), file.toString());
     }
 
     private void onRecord(final byte[] content) {
@@ -96,7 +89,6 @@ final class LogReplay<S, C> {
             onSnapshot(content);
         } else {
             LogEntry.decode(content).forEach(this::apply);
-            entryBytes += content.length;
         }
     }
 

@@ -125,7 +125,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 stored.number(),
                 stored.ringSeq(),
                 loaded == null ? null : loaded.recovered());
-        log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded);
+        log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded.path());
         state = loaded == null ? machine.initialState() : loaded.state();
         clients = new Clients<>(state, core.version().isKnown() ? placeOf(core.version()) : Place.NONE);
     }

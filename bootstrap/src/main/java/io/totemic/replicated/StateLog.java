@@ -7,7 +7,6 @@ package io.totemic.replicated;
 import io.totemic.ByteGroup;
 import io.totemic.PayloadCodec;
 import io.totemic.replicated.core.LogEntry;
-import io.totemic.replicated.core.Provenance;
 import io.totemic.replicated.core.Version;
 import io.totemic.storage.RecordFiles;
 import java.io.ByteArrayOutputStream;
@@ -21,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the file of a durable replica up to date. One write is under way at a time, and the entries that are applied
- * meanwhile go into the next one together. When the entries outgrow the state, a snapshot replaces the file; so a slow
- * disk falls behind, but does not fill the memory.
+ * meanwhile go into the next one together. At first, and when the entries outgrow the state, a snapshot replaces the
+ * file; so a slow disk falls behind, but does not fill the memory.
  *
  * <pre>
  * record 1   version of the snapshot, replicas i32, name of the group in UTF-8
@@ -56,7 +55,7 @@ final class StateLog<S> {
     private int replicas;
     private long snapshotBytes;
     private long entryBytes;
-    private boolean isSnapshotDue;
+    private boolean isSnapshotDue = true;
     private boolean isBehind;
     private boolean isBusy;
     private String trouble = "";
@@ -65,17 +64,13 @@ final class StateLog<S> {
             final RecordFiles.Turn turn,
             final ByteGroup group,
             final ReplicationSettings<S, ?> settings,
-            final LogReplay.Loaded<S> loaded) {
+            final String path) {
         this.turn = turn;
         this.group = group.name();
-        path = loaded.path();
+        this.path = path;
         states = settings.states();
         logBytes = settings.logBytes();
         stagger = group.self().node().unsigned() % STAGGERS;
-        snapshotBytes = loaded.snapshotBytes();
-        entryBytes = loaded.entryBytes();
-        isSnapshotDue =
-                !loaded.recovered().version().isKnown() || loaded.recovered().origin() == Provenance.Origin.DAMAGED;
     }
 
     /** Why the last write has failed; empty if it has not. */

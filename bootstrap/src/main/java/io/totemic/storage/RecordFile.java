@@ -47,7 +47,6 @@ public final class RecordFile {
     private long endOffset;
     private long sizeBytes;
     private boolean isDamaged;
-    private boolean isTailKnown;
 
     /** Refers to this file without opening it. */
     public RecordFile(final Disk disk, final String name) {
@@ -72,41 +71,16 @@ public final class RecordFile {
     }
 
     private Found readExisting(final Consumer<byte[]> records) throws IOException {
-        file = disk.open(name);
-        format = file.sizeBytes() < RecordFormat.FILE_HEADER_BYTES
-                ? null
-                : RecordFormat.decode(file.read(0, RecordFormat.FILE_HEADER_BYTES))
-                        .orElse(null);
-        if (format == null) {
-            return new Found(Condition.DAMAGED, "its header does not match its checksum");
+        try (Disk.File existing = disk.open(name)) {
+            return RecordReader.read(existing, records);
         }
-        if (format.number() != RecordFormat.NUMBER) {
-            throw new IllegalStateException("its format is " + format.number() + ", must be " + RecordFormat.NUMBER
-                    + "; a later build has written it");
-        }
-        final RecordReader reader = new RecordReader(file, format);
-        final Condition condition = reader.read(records);
-        endOffset = reader.offset();
-        return new Found(
-                condition,
-                condition == Condition.INTACT
-                        ? ""
-                        : "the record at byte " + endOffset + " does not match its checksum");
     }
 
     /**
-     * Adds a record that is not empty, to a file that was found intact or torn, or was replaced. After an exception it
-     * is unknown what the disk has, whatever a later sync says: replace the file then.
+     * Adds a record that is not empty. Call {@link #replace} first, and again after an exception: if a sync has failed,
+     * here or in an earlier process, the kernel may show bytes that it will never write.
      */
     public void append(final byte[] content) throws IOException {
-        if (!isTailKnown) {
-            // A process that was killed may have left records, and the name of the file, in the kernel's cache only.
-            file.truncate(endOffset);
-            file.sync();
-            disk.syncDirectory();
-            sizeBytes = endOffset;
-            isTailKnown = true;
-        }
         write(content);
         if (endOffset + RecordFormat.HEADER_BYTES > sizeBytes) {
             file.write(endOffset, new byte[GROWTH_BYTES]);
@@ -140,7 +114,6 @@ public final class RecordFile {
         disk.rename(next, name);
         disk.syncDirectory();
         sizeBytes = endOffset;
-        isTailKnown = true;
     }
 
     private void write(final byte[] content) throws IOException {

@@ -19,19 +19,36 @@ final class RecordReader {
     private final long sizeBytes;
     private long offset = RecordFormat.FILE_HEADER_BYTES;
 
-    RecordReader(final Disk.File file, final RecordFormat format) throws IOException {
+    private RecordReader(final Disk.File file, final RecordFormat format) throws IOException {
         this.file = file;
         this.format = format;
         sizeBytes = file.sizeBytes();
     }
 
-    /** Where the last intact record ends. */
-    long offset() {
-        return offset;
+    /** See {@link RecordFile#read}. */
+    static RecordFile.Found read(final Disk.File file, final Consumer<byte[]> records) throws IOException {
+        final RecordFormat format = file.sizeBytes() < RecordFormat.FILE_HEADER_BYTES
+                ? null
+                : RecordFormat.decode(file.read(0, RecordFormat.FILE_HEADER_BYTES))
+                        .orElse(null);
+        if (format == null) {
+            return new RecordFile.Found(RecordFile.Condition.DAMAGED, "its header does not match its checksum");
+        }
+        if (format.number() != RecordFormat.NUMBER) {
+            throw new IllegalStateException("its format is " + format.number() + ", must be " + RecordFormat.NUMBER
+                    + "; a later build has written it");
+        }
+        final RecordReader reader = new RecordReader(file, format);
+        final RecordFile.Condition condition = reader.readRecords(records);
+        return new RecordFile.Found(
+                condition,
+                condition == RecordFile.Condition.INTACT
+                        ? ""
+                        : "the record at byte " + reader.offset + " does not match its checksum");
     }
 
     /** Passes on the intact records, and says what follows them. */
-    RecordFile.Condition read(final Consumer<byte[]> records) throws IOException {
+    private RecordFile.Condition readRecords(final Consumer<byte[]> records) throws IOException {
         for (byte[] content = next(); content != null; content = next()) {
             // A record without content that was appended is the end mark.
             if (content.length == 0 && offset >= format.firstBytes()) {

@@ -55,12 +55,7 @@ final class RecordFileTest {
     private RecordFile.Found read(final byte[] content) throws IOException {
         Files.write(directory.resolve(NAME), content);
         records.clear();
-        final RecordFile file = file();
-        try {
-            return file.read(record -> records.add(new String(record, StandardCharsets.UTF_8)));
-        } finally {
-            file.close();
-        }
+        return file().read(record -> records.add(new String(record, StandardCharsets.UTF_8)));
     }
 
     @Test
@@ -92,14 +87,7 @@ final class RecordFileTest {
         final int end = intact.length - RecordFormat.HEADER_BYTES;
         for (int length = end - "second".length() - RecordFormat.HEADER_BYTES + 1; length < end; length++) {
             assertThat(read(Arrays.copyOf(intact, length)).condition()).isEqualTo(Condition.TORN);
-
-            final RecordFile file = file();
-            file.read(record -> {});
-            file.append(bytes("3"));
-            file.close();
-
-            assertThat(read(onDisk()).condition()).isEqualTo(Condition.INTACT);
-            assertThat(records).containsExactly("label", "", "first", "3");
+            assertThat(records).containsExactly("label", "", "first");
         }
     }
 

@@ -53,15 +53,12 @@ final class StateFileTarget implements FuzzTarget {
 
     private boolean isFile(final byte[] input) throws IOException {
         Files.write(path, input);
-        final RecordFile file = file();
         try {
             final RecordFile.Found found =
-                    file.read(record -> Expect.that(record.length < input.length, "a record is part of its file"));
+                    file().read(record -> Expect.that(record.length < input.length, "a record is part of its file"));
             return found.condition() != RecordFile.Condition.DAMAGED;
         } catch (final IllegalStateException ofLaterBuild) {
             return false;
-        } finally {
-            file.close();
         }
     }
 

@@ -43,6 +43,9 @@ final class SimulatedDirectory {
         private byte[] synced = new byte[0];
         private final BitSet dirtySectors = new BitSet();
 
+        /** What lies before the last append that was synced; the whole file if there was none. */
+        private int settledBytes;
+
         private void write(final int offset, final byte[] bytes) {
             if (offset + bytes.length > cached.length) {
                 cached = Arrays.copyOf(cached, offset + bytes.length);
@@ -82,15 +85,12 @@ final class SimulatedDirectory {
         isFailing = isNowFailing;
     }
 
-    /** Inverts a byte of each file, in the first half of what it has before its trailing zeros. */
+    /** Inverts a byte of each file, but none of the last append: nobody could tell that from a torn write. */
     void damage() {
         for (final Content content : names.values()) {
-            int used = Math.min(content.synced.length, content.cached.length);
-            while (used > 0 && content.synced[used - 1] == 0) {
-                used--;
-            }
-            if (used > 1) {
-                final int offset = scheduling.random().nextInt(used / 2);
+            final int bytes = Math.min(content.settledBytes, Math.min(content.synced.length, content.cached.length));
+            if (bytes > 0) {
+                final int offset = scheduling.random().nextInt(bytes);
                 content.synced[offset] = (byte) ~content.synced[offset];
                 content.cached[offset] = content.synced[offset];
             }
@@ -216,6 +216,8 @@ final class SimulatedDirectory {
                 content.dirtySectors.clear();
                 throw new IOException("Input/output error");
             }
+            final int firstDirty = content.dirtySectors.nextSetBit(0);
+            content.settledBytes = firstDirty > 0 ? firstDirty * SECTOR_BYTES : content.cached.length;
             content.writeBack(content.cached.length, () -> true);
         }
 

@@ -232,6 +232,24 @@ final class DurableMapTest {
         assertThat(keysOn(1)).containsOnly("a", "b");
     }
 
+    /** The next process read from the kernel's cache what was not on the disk, and appended to it. */
+    @SimulatedTest(nodes = 1, seeds = 20)
+    void shouldNotBuildOnAWriteWhoseSyncFailedBeforeARestart(final SimulatedCluster simulated) {
+        open(simulated, DURABLE);
+        cluster.failDurableWrites(1);
+        final CompletionStage<Place> failed = on(1).put("a", 1);
+        cluster.runFor(SOON);
+        assertThat(failed).isNotDone();
+
+        cluster.kill(1).heal();
+        start();
+        await(on(1).put("b", 2));
+        cluster.crash(1);
+        start();
+
+        assertThat(keysOn(1)).contains("b");
+    }
+
     @SimulatedTest(nodes = 3, seeds = 3)
     void shouldBecomeDurableNodeByNode(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY);

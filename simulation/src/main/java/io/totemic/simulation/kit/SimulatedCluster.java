@@ -144,7 +144,10 @@ public final class SimulatedCluster {
         return act(new Action.LoseDisk(NodeId.of(node)));
     }
 
-    /** Changes a byte in each file of the node's durable replicas. The node notices this at its next start. */
+    /**
+     * Changes a byte in each file of the node's durable replicas, before what was appended last. The node notices this
+     * at its next start.
+     */
     public SimulatedCluster damageDurableState(final int node) {
         run.damageDurableState(NodeId.of(node));
         return this;
