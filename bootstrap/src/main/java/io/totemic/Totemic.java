@@ -140,6 +140,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     private final ActorSystem<?> system;
     private final Executor callbacks;
     private final boolean isGiven;
+    private final CompletableFuture<ClusterConfig> startedWith = new CompletableFuture<>();
     private final AtomicReference<NodeId> startedAs;
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final CompletableFuture<Done> terminated;
@@ -276,6 +277,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
             return CompletableFuture.failedFuture(new IllegalStateException(STARTED_BEFORE));
         }
         memberProbe = probe;
+        startedWith.complete(settings.cluster());
         running = file instanceof RunningSettings changeable ? changeable : null;
         LEAVING_PHASES.forEach(phase -> CoordinatedShutdown.get(system).addTask(phase, "totemic-leave", this::leave));
         final Executor blocking = blocking();
@@ -288,6 +290,12 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
             }
         });
         return protocolActors.thenApply(started -> Done.getInstance());
+    }
+
+    /** The configuration with which the node is started; completes when the start begins. */
+    @InternalApi
+    public CompletionStage<ClusterConfig> startedWith() {
+        return startedWith.minimalCompletionStage();
     }
 
     private Executor blocking() {

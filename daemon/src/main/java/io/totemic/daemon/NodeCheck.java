@@ -6,6 +6,7 @@ package io.totemic.daemon;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigNotice;
+import io.totemic.management.access.AccessSettings;
 import io.totemic.protocol.NodeId;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -15,8 +16,9 @@ import java.nio.file.Path;
  *
  * @param configFile the corosync.conf
  * @param nodeId id of the node; null for the one with an address of this host
+ * @param access names certificates and the token
  */
-record NodeCheck(Path configFile, Long nodeId) {
+record NodeCheck(Path configFile, Long nodeId, AccessSettings access) {
 
     /**
      * Prints notices and the result to {@code out}, and errors to {@code err}. Returns the exit status that a start
@@ -29,6 +31,7 @@ record NodeCheck(Path configFile, Long nodeId) {
                 out.println(notice);
             }
             out.flush();
+            NodeStart.check(access);
             final LocalNode local = LocalNode.of(configFile.toString(), config);
             final NodeId self = nodeId == null ? local.found() : local.named(nodeId);
             out.println(configFile + ": can be started as node " + self + " of "

@@ -51,6 +51,9 @@ final class NodeCommand implements Callable<Integer> {
             description = "Address of the HTTP server; ${DEFAULT-VALUE} by default.")
     private String http;
 
+    @CommandLine.Mixin
+    private AccessOptions access;
+
     @Option(
             names = "--trace",
             paramLabel = "FILE",
@@ -72,7 +75,8 @@ final class NodeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (isCheck) {
             final CommandLine commandLine = specification.commandLine();
-            return new NodeCheck(configFile, nodeId).run(commandLine.getOut(), commandLine.getErr());
+            return new NodeCheck(configFile, nodeId, start().http().access())
+                    .run(commandLine.getOut(), commandLine.getErr());
         }
         return start().run();
     }
@@ -81,9 +85,9 @@ final class NodeCommand implements Callable<Integer> {
     NodeStart start() {
         final ManagementSettings httpSettings;
         try {
-            httpSettings = ManagementSettings.parse(http);
-        } catch (final IllegalArgumentException notAnAddress) {
-            throw new CommandLine.ParameterException(specification.commandLine(), notAnAddress.getMessage());
+            httpSettings = ManagementSettings.parse(http).withAccess(access.settings());
+        } catch (final IllegalArgumentException mistake) {
+            throw new CommandLine.ParameterException(specification.commandLine(), mistake.getMessage());
         }
         return new NodeStart(configFile, nodeId, httpSettings, traceFile, service);
     }

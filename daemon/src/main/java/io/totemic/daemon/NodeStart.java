@@ -14,6 +14,8 @@ import io.totemic.config.ParsedConfig;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.ipc.linux.SystemLog;
 import io.totemic.management.ManagementSettings;
+import io.totemic.management.access.AccessSettings;
+import io.totemic.management.access.UnusableFileException;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -103,6 +105,7 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
         try {
             final ConfigEdition edition = load(configFile);
             final ClusterConfig config = edition.config();
+            check(http.access());
             final LocalNode local = LocalNode.of(configFile.toString(), config);
             final NodeId named = nodeId == null ? null : local.named(nodeId);
             NodeLogging.configure(config.logging(), service == null ? NodeLogging.PROGRAM : service, System.err);
@@ -168,6 +171,7 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
                                 .thenRun(new ServiceProcess(System.getenv())::reportReady);
                     }));
             MAIN.info("HTTP on {}", running.get().httpUrl());
+            running.get().httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
             running.get().awaitEnd();
             // Only after a signal does a node terminate without a failure. The thread of the signal ends the process.
             Thread.currentThread().join(ENDING_BY_SIGNAL_MS);
@@ -183,6 +187,15 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
 
     /** How long the main thread waits for the thread of the signal to end the process. */
     private static final long ENDING_BY_SIGNAL_MS = 15_000;
+
+    /** A certificate or token that cannot be used is an error in the configuration. */
+    static void check(final AccessSettings access) throws StartFailure {
+        try {
+            access.check();
+        } catch (final UnusableFileException refused) {
+            throw new StartFailure(ExitStatus.CONFIGURATION, refused.getMessage());
+        }
+    }
 
     /**
      * Reads the configuration and, if it names one, the key: a key that cannot be read is an error in the

@@ -13,7 +13,6 @@ import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
-import io.totemic.ipc.ServedKeys;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
@@ -21,6 +20,7 @@ import io.totemic.totem.link.Links;
 import io.totemic.totem.reload.ConfigurationFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -43,11 +43,17 @@ public final class RunningNode {
     private final ActorSystem<Void> system;
     private final Totemic totemic;
     private final InetSocketAddress httpAddress;
+    private final Optional<InetSocketAddress> httpsAddress;
 
-    private RunningNode(final ActorSystem<Void> system, final Totemic totemic, final InetSocketAddress httpAddress) {
+    private RunningNode(
+            final ActorSystem<Void> system,
+            final Totemic totemic,
+            final InetSocketAddress httpAddress,
+            final Optional<InetSocketAddress> httpsAddress) {
         this.system = system;
         this.totemic = totemic;
         this.httpAddress = httpAddress;
+        this.httpsAddress = httpsAddress;
     }
 
     /**
@@ -144,12 +150,8 @@ public final class RunningNode {
                 BootstrapSetup.create(systemConfig(loader)).withClassloader(loader));
         try {
             final Totemic totemic = Totemic.get(system);
-            final ManagementServer server = new ManagementServer(
-                    system,
-                    totemic,
-                    config,
-                    (isStatistics, prefix) -> ServedKeys.get(system).read(isStatistics, prefix),
-                    http);
+            final ManagementServer server =
+                    new ManagementServer(system, totemic, config, new ServedKeyMap(system), http);
             // A node that cannot serve HTTP must never appear on the ring. But starting the server takes a third of the
             // time until there is a ring, so only its port is checked first.
             server.tryPort();
@@ -169,7 +171,7 @@ public final class RunningNode {
                 desk.close();
                 return CompletableFuture.completedFuture(Done.getInstance());
             });
-            return new RunningNode(system, totemic, httpAddress);
+            return new RunningNode(system, totemic, httpAddress, server.httpsAddress());
         } catch (final Exception failure) {
             if (failure instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
@@ -191,8 +193,17 @@ public final class RunningNode {
 
     /** The URL of the HTTP server, as {@code http://HOST:PORT}. */
     public String httpUrl() {
-        final String host = httpAddress.getAddress().getHostAddress();
-        return "http://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + httpAddress.getPort();
+        return "http://" + authorityOf(httpAddress);
+    }
+
+    /** The same for HTTPS, if it is served. */
+    Optional<String> httpsUrl() {
+        return httpsAddress.map(address -> "https://" + authorityOf(address));
+    }
+
+    private static String authorityOf(final InetSocketAddress address) {
+        final String host = address.getAddress().getHostAddress();
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
     /**

@@ -54,6 +54,23 @@ final class NodeCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
+                "--http-token-file /no/token | 8 | /no/token: there is no such file",
+                "--check --https :1 --https-certificate /no/crt --https-key /no/key | 8 | /no/crt: there is no such file",
+                "--https-key /no/key | 2 | HTTPS needs all of",
+                "--http-writable | 2 | --http-writable needs"
+            })
+    void shouldRefuseAccessThatCannotWork(final String options, final int status, final String line) throws Exception {
+        final Outcome outcome = node(GOOD, ("--node-id 1 " + options).split(" ", -1));
+
+        assertThat(outcome.standardError().get(0)).contains(line);
+        assertThat(outcome.exitStatus()).isEqualTo(status);
+        assertNothingStarted();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
                 "nodeid: 2         | nodeid: 1            | corosync.conf:",
                 "nodeid: 2         | nodeid: two          | corosync.conf:",
                 "ring0_addr: 127.0.0.2\\n    } | ring0_addr: 127.0.0.2 | corosync.conf:",

@@ -4,13 +4,13 @@
  */
 package io.totemic.management;
 
-import io.totemic.management.live.EventStreams;
-import io.totemic.management.live.RateHistory;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
@@ -18,6 +18,7 @@ import org.apache.pekko.http.javadsl.server.ExceptionHandler;
 import org.apache.pekko.http.javadsl.server.MethodRejection;
 import org.apache.pekko.http.javadsl.server.RejectionHandler;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 import org.apache.pekko.management.javadsl.PekkoManagement;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,94 +43,69 @@ final class AllRoutes extends AllDirectives implements AutoCloseable {
             "/ready",
             "/alive");
 
-    private static final String PATHS = "/cluster/status, /cluster/events, /cluster/members, /cluster/quorum,"
-            + " /cluster/ring, /cluster/history, /cluster/groups, /cluster/links, /cluster/rates, /cluster/live,"
-            + " /cluster/cmap, /cluster/keys, /cluster/drops, /cluster/capabilities, /metrics, /ready,"
-            + " /alive, /openapi.json and /";
-
-    private static final List<HttpHeader> PROTECTION = List.of(
-            RawHeader.create("X-Content-Type-Options", "nosniff"),
-            RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"));
-
-    private final ActorSystem<?> system;
-    private final NodeParts node;
-    private final ServedCluster cluster;
-    private final ViewQuestion question;
-    private final RateHistory rates;
-    private final EventStreams streams = new EventStreams();
-    private final MetricsRoutes metrics;
+    private final NodeRoutes own;
+    private final Route others;
 
     AllRoutes(
             final ActorSystem<?> system,
             final NodeParts node,
             final ServedCluster cluster,
             final ManagementSettings settings) {
-        this.system = system;
-        this.node = node;
-        this.cluster = cluster;
-        question = new ViewQuestion(node.views(), settings.viewTimeout());
-        rates = new RateHistory(node.journal().meter());
-        metrics = new MetricsRoutes(question, node, cluster.name());
+        final WriteGuard guard = new WriteGuard(system, settings.access());
+        final Route registered = PekkoManagement.get(system).getRoutes();
+        others = guard.others(ignoreTrailingSlash(() -> registered));
+        own = new NodeRoutes(system, node, cluster, settings.viewTimeout(), guard);
+        own.addHealth();
     }
 
     Route routes() {
-        rates.start(system);
-        final OriginGuard guard =
-                new OriginGuard(cluster.names(), system.settings().config().getStringList("totemic.management.hosts"));
-        final Route served = ignoreTrailingSlash(this::known).seal(rejections(), exceptions());
-        return respondWithHeaders(
-                PROTECTION,
-                () -> extractRequest(request -> guard.refusal(request)
-                        .map(reason -> complete(JsonAnswers.error(StatusCodes.FORBIDDEN, reason)))
-                        .orElseGet(() -> hasPlainErrors(request)
-                                ? mapResponse(JsonAnswers::asPlainJson, () -> served)
-                                : served)));
+        final Route served = extractUnmatchedPath(path ->
+                        own.find(path).map(route -> route.orElse(others)).orElse(others))
+                .seal(rejections(), exceptions());
+        final Route plain = mapResponse(JsonAnswers::asPlainJson, () -> served);
+        return own.forOwnOrigin(extractRequest(request -> hasPlainErrors(request) ? plain : served));
     }
 
     private static boolean hasPlainErrors(final HttpRequest request) {
-        final String path = request.getUri().path();
-        return PLAIN.contains(path.endsWith("/") ? path.substring(0, path.length() - 1) : path)
+        return PLAIN.contains(NodeRoutes.withoutSlash(request.getUri().path()))
                 && request.getHeader("Accept")
                         .filter(accepted -> accepted.value().contains("problem+json"))
                         .isEmpty();
     }
 
-    private Route known() {
-        final NodeStatus status = new NodeStatus(node, cluster.name());
-        return concat(
-                new StatusRoutes(question, status).routes(),
-                new EventRoutes(node.journal(), streams).routes(),
-                new RingRoutes(question, cluster.addresses()).routes(),
-                new QuorumRoutes(question, node.quorum()).routes(),
-                new KeyRoutes(question, node.keys()).routes(),
-                new DropRoutes(question).routes(),
-                new CapabilityRoutes(question).routes(),
-                new HealthRoutes(question, node.replicas()).routes(),
-                new RingStateRoutes(question, node, rates).routes(),
-                new HistoryRoutes(node.journal()).routes(),
-                new GroupRoutes(question, node).routes(),
-                new LinkRoutes(question).routes(),
-                new RateRoutes(rates).routes(),
-                new CmapRoutes(question, cluster.keys()).routes(),
-                new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes(),
-                metrics.routes(),
-                new PageRoutes().routes(),
-                PekkoManagement.get(system).getRoutes());
-    }
-
     private RejectionHandler rejections() {
         return RejectionHandler.newBuilder()
-                .handleAll(
-                        MethodRejection.class,
-                        rejected -> extractMethod(method -> complete(JsonAnswers.error(
-                                StatusCodes.METHOD_NOT_ALLOWED, method.name() + " is not allowed here, only GET"))))
-                .handleNotFound(extractUnmatchedPath(path -> complete(
-                        JsonAnswers.error(StatusCodes.NOT_FOUND, path + " does not exist; available are " + PATHS))))
-                .build();
+                .handleAll(MethodRejection.class, this::wrongMethod)
+                .handleNotFound(extractUnmatchedPath(path -> RequestBodies.refuse(JsonAnswers.error(
+                        StatusCodes.NOT_FOUND,
+                        path + " does not exist; available are " + String.join(", ", own.paths())))))
+                .build()
+                .withFallback(RejectionHandler.defaultHandler().mapRejectionResponse(AllRoutes::asProblem));
+    }
+
+    private Route wrongMethod(final List<MethodRejection> rejections) {
+        final String allowed = rejections.stream()
+                .map(rejection -> rejection.supported().name())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return extractMethod(method -> RequestBodies.refuse(JsonAnswers.error(
+                        StatusCodes.METHOD_NOT_ALLOWED, method.name() + " is not allowed here, only " + allowed)
+                .addHeader(RawHeader.create("Allow", allowed))));
+    }
+
+    private static HttpResponse asProblem(final HttpResponse refusal) {
+        return refusal.entity() instanceof HttpEntity.Strict text
+                ? JsonAnswers.error(refusal.status(), text.getData().utf8String())
+                        .addHeaders(refusal.getHeaders())
+                : refusal;
     }
 
     private ExceptionHandler exceptions() {
         return ExceptionHandler.newBuilder()
+                .match(
+                        IllegalUriException.class,
+                        wrong -> complete(JsonAnswers.error(
+                                StatusCodes.BAD_REQUEST, wrong.info().summary())))
                 .matchAny(failure -> {
                     LOG.error("an HTTP request failed", failure);
                     return complete(
@@ -140,8 +116,6 @@ final class AllRoutes extends AllDirectives implements AutoCloseable {
 
     @Override
     public void close() {
-        streams.stop();
-        rates.stop();
-        metrics.close();
+        own.close();
     }
 }

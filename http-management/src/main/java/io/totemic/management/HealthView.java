@@ -11,15 +11,22 @@ import java.util.Map;
 /**
  * Body of {@code GET /ready} and {@code GET /alive}.
  *
- * @param status {@code ready}, {@code not ready} or {@code alive}
+ * @param status {@code ready}, {@code not ready}, {@code alive} or {@code not alive}
  * @param state state of the membership protocol
  * @param notServing for the group of each replica on the node that does not serve, the reason; omitted if there is none
+ * @param failedCheck what a check of the application reports; omitted if all have passed
  */
-@JsonPropertyOrder({"status", "state", "notServing"})
+@JsonPropertyOrder({"status", "state", "notServing", "failedCheck"})
 public record HealthView(
         String status,
         String state,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notServing) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notServing,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String failedCheck) {
+
+    /** For an application whose checks have all passed. */
+    public HealthView(final String status, final String state, final Map<String, String> notServing) {
+        this(status, state, notServing, "");
+    }
 
     /** For a node whose replicas all serve. */
     public HealthView(final String status, final String state) {

@@ -22,4 +22,25 @@ public interface KeyMap {
      * @param isStatistics whether the keys are those of the counters instead of the configuration
      */
     CompletionStage<SortedMap<String, String>> read(boolean isStatistics, String prefix);
+
+    /** What has become of a change. */
+    enum Outcome {
+        DONE,
+        NO_SUCH_KEY,
+        READ_ONLY,
+        /** No key can have this name. */
+        WRONG_KEY,
+        /** The type is unknown, or the value is not of it. */
+        WRONG_VALUE
+    }
+
+    /** Sets a key on this node; {@code type} is one of {@code corosync-cmapctl}, such as {@code u32}. */
+    default CompletionStage<Outcome> set(final String key, final String type, final String value) {
+        return CompletableFuture.completedFuture(Outcome.READ_ONLY);
+    }
+
+    /** Deletes a key on this node. */
+    default CompletionStage<Outcome> delete(final String key) {
+        return CompletableFuture.completedFuture(Outcome.READ_ONLY);
+    }
 }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class LivePictures {
 
-    private static final long MAX_AGE_NS = TimeUnit.MILLISECONDS.toNanos(990);
+    private static final long MAX_AGE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ViewQuestion question;
     private final NodeParts node;
@@ -41,7 +41,7 @@ final class LivePictures {
     synchronized CompletionStage<Latest> latest() {
         final long nowNs = System.nanoTime();
         final long event = node.journal().page().last();
-        if (latest.isDone() && (event != latestEvent || nowNs - latestAtNs >= MAX_AGE_NS)) {
+        if (event != latestEvent || (latest.isDone() && nowNs - latestAtNs >= MAX_AGE_NS)) {
             latestAtNs = nowNs;
             latestEvent = event;
             final long next = ++number;

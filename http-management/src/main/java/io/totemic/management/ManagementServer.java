@@ -4,6 +4,8 @@
  */
 package io.totemic.management;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
 import io.totemic.ClusterView;
 import io.totemic.Keys;
 import io.totemic.LifeStore;
@@ -11,24 +13,33 @@ import io.totemic.Quorum;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
+import io.totemic.management.access.TlsEngines;
+import io.totemic.management.access.UnusableFileException;
 import io.totemic.protocol.NodeSet;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
+import org.apache.pekko.http.javadsl.ServerBuilder;
+import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
 /**
  * The HTTP server of one node. It serves the routes of Totemic first, then those that other libraries have registered
@@ -44,7 +55,9 @@ public final class ManagementServer {
     private final NodeParts node;
     private final ServedCluster cluster;
     private final ManagementSettings settings;
-    private final AtomicReference<CompletableFuture<ServerBinding>> bound = new AtomicReference<>();
+    private final AtomicBoolean isStarted = new AtomicBoolean();
+    private final List<CompletableFuture<ServerBinding>> bindings = new CopyOnWriteArrayList<>();
+    private volatile InetSocketAddress httpsAddress;
     private final CompletableFuture<Done> stopping = new CompletableFuture<>();
 
     /**
@@ -122,61 +135,93 @@ public final class ManagementServer {
     }
 
     /**
-     * Binds the port and releases it at once, to find out whether it is free before anything else is started.
+     * Binds the ports and releases them at once, to find out whether they are free before anything else is started.
      *
      * @throws ManagementBindException if the port cannot be bound
      */
     public void tryPort() {
-        try (ServerSocket port = new ServerSocket()) {
-            port.bind(new InetSocketAddress(settings.host(), settings.port()));
+        tryPort(settings.host(), settings.port());
+        settings.access().https().ifPresent(https -> tryPort(https.host(), https.port()));
+    }
+
+    private static void tryPort(final String host, final int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(host, port));
         } catch (final IOException failure) {
-            throw refused(failure);
+            throw refused(host, port, failure);
         }
     }
 
     /**
-     * Binds the address and starts serving.
+     * Binds the addresses and starts serving.
      *
-     * @return the bound address, which contains the actual port if port 0 was requested; fails with
-     *     {@link ManagementBindException}
+     * @return the bound address of plain HTTP, which contains the actual port if port 0 was requested; fails with
+     *     {@link ManagementBindException} or {@link UnusableFileException}, and no port stays open then
      * @throws IllegalStateException if the server has already been started
      */
     public CompletionStage<InetSocketAddress> start() {
-        final CompletableFuture<ServerBinding> binding = new CompletableFuture<>();
-        if (!bound.compareAndSet(null, binding)) {
+        if (isStarted.getAndSet(true)) {
             throw new IllegalStateException(
                     "the management server on " + settings.address() + " has already been started");
+        }
+        final Optional<TlsEngines> engines;
+        try {
+            settings.access().check();
+            engines = settings.access().https().map(TlsEngines::new);
+        } catch (final UnusableFileException refused) {
+            return CompletableFuture.failedFuture(refused);
         }
         final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
         final CompletionStage<Done> end = stopping;
         end.thenRun(routes::close);
-        Http.get(system)
-                .newServerAt(settings.host(), settings.port())
-                .bind(routes.routes())
-                .whenComplete((served, failure) -> {
-                    if (failure == null) {
-                        binding.complete(served);
-                    } else {
-                        binding.completeExceptionally(refused(failure));
-                    }
-                });
-        return binding.thenApply(ServerBinding::localAddress);
+        final Route all = routes.routes();
+        final CompletionStage<InetSocketAddress> plain = bind(settings.host(), settings.port(), Optional.empty(), all);
+        final CompletionStage<Void> secure = settings.access()
+                .https()
+                .map(https -> bind(https.host(), https.port(), engines, all).thenAccept(bound -> httpsAddress = bound))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+        return secure.thenCompose(done -> plain)
+                .exceptionallyCompose(failure -> stop().thenCompose(done -> CompletableFuture.failedFuture(failure)));
+    }
+
+    private CompletionStage<InetSocketAddress> bind(
+            final String host, final int port, final Optional<TlsEngines> tls, final Route routes) {
+        final Config config = system.settings().config();
+        final Duration patience = config.getDuration("totemic.management.request-patience");
+        final Config own = config.getConfig("totemic.management.server")
+                .withValue("parsing.ssl-session-attribute", ConfigValueFactory.fromAnyRef(tls.isPresent()));
+        final ServerBuilder server = Http.get(system)
+                .newServerAt(host, port)
+                .withSettings(
+                        ServerSettings.create(own.atPath("pekko.http.server").withFallback(config)));
+        final CompletionStage<ServerBinding> binding = tls.map(
+                        engines -> server.enableHttps(ConnectionContext.httpsServer(
+                                () -> Connections.withDeadline(engines.create(), system, patience))))
+                .orElse(server)
+                .bindFlow(Connections.of(routes.handler(system), patience));
+        bindings.add(binding.toCompletableFuture());
+        return binding.thenApply(ServerBinding::localAddress)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(host, port, failure)));
+    }
+
+    /** The bound address of HTTPS; empty without HTTPS, and until the start is complete. */
+    public Optional<InetSocketAddress> httpsAddress() {
+        return Optional.ofNullable(httpsAddress);
     }
 
     /** Stops listening, and gives running requests one second to finish. Has no effect if the server does not run. */
     public CompletionStage<Done> stop() {
-        final CompletableFuture<ServerBinding> binding = bound.get();
-        if (binding == null || binding.isCompletedExceptionally()) {
-            return CompletableFuture.completedFuture(Done.getInstance());
+        if (isStarted.get()) {
+            stopping.complete(Done.getInstance());
         }
-        stopping.complete(Done.getInstance());
-        return binding.thenCompose(served -> served.terminate(Duration.ofMillis(DRAIN_MS)))
-                .thenApply(terminated -> Done.getInstance())
-                .toCompletableFuture()
+        return CompletableFuture.allOf(bindings.stream()
+                        .map(binding -> binding.thenCompose(served -> served.terminate(Duration.ofMillis(DRAIN_MS))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .handle((terminated, neverBound) -> Done.getInstance())
                 .completeOnTimeout(Done.getInstance(), 2 * DRAIN_MS, TimeUnit.MILLISECONDS);
     }
 
-    private ManagementBindException refused(final Throwable failure) {
+    private static ManagementBindException refused(final String host, final int port, final Throwable failure) {
         Throwable innermost = failure;
         String reason = null;
         while (innermost != null) {
@@ -191,7 +236,9 @@ public final class ManagementServer {
         final String text = reason == null ? failure.toString() : reason;
         final boolean isTaken = text.toLowerCase(Locale.ROOT).contains("already in use");
         return new ManagementBindException(
-                settings.address(), isTaken ? "the port is already in use" : text, unwrapped(failure));
+                ManagementSettings.addressOf(host, port),
+                isTaken ? "the port is already in use" : text,
+                unwrapped(failure));
     }
 
     private static Throwable unwrapped(final Throwable failure) {

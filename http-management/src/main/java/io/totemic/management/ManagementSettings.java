@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.management.access.AccessSettings;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -13,8 +14,9 @@ import java.util.Objects;
  * @param host address or host name to bind, without brackets
  * @param port TCP port, 0..65535; with 0 the operating system chooses one
  * @param viewTimeout how long a request waits for the ring loop before it is answered with 503
+ * @param access HTTPS, and who may change something
  */
-public record ManagementSettings(String host, int port, Duration viewTimeout) {
+public record ManagementSettings(String host, int port, Duration viewTimeout, AccessSettings access) {
 
     /** The default port of Pekko Management. */
     public static final int DEFAULT_PORT = 7626;
@@ -26,12 +28,26 @@ public record ManagementSettings(String host, int port, Duration viewTimeout) {
     public ManagementSettings {
         Objects.requireNonNull(host, "host");
         Objects.requireNonNull(viewTimeout, "viewTimeout");
+        Objects.requireNonNull(access, "access");
+        if (port != 0 && access.https().filter(https -> https.port() == port).isPresent()) {
+            throw new IllegalArgumentException("HTTPS port is " + port + ", must differ from that of HTTP");
+        }
         if (host.isEmpty()) {
             throw new IllegalArgumentException("HTTP host is empty, must be an address or a host name");
         }
         if (port < 0 || port > MAX_PORT) {
             throw new IllegalArgumentException("HTTP port is " + port + ", must be 0.." + MAX_PORT);
         }
+    }
+
+    /** Read-only, and without HTTPS. */
+    public ManagementSettings(final String host, final int port, final Duration viewTimeout) {
+        this(host, port, viewTimeout, AccessSettings.READ_ONLY);
+    }
+
+    /** These settings with HTTPS, or with the permission to change something. */
+    public ManagementSettings withAccess(final AccessSettings wanted) {
+        return new ManagementSettings(host, port, viewTimeout, wanted);
     }
 
     /** Loopback address, port 7626, and a timeout of two seconds. */

@@ -13,11 +13,13 @@ import java.util.concurrent.CompletionStage;
 /** Asks a node for its {@link StatusView}. */
 final class NodeStatus {
 
+    private final ViewQuestion question;
     private final NodeParts node;
     private final String cluster;
 
     /** For a node of that cluster. */
-    NodeStatus(final NodeParts node, final String cluster) {
+    NodeStatus(final ViewQuestion question, final NodeParts node, final String cluster) {
+        this.question = question;
         this.node = node;
         this.cluster = cluster;
     }
@@ -27,7 +29,7 @@ final class NodeStatus {
     }
 
     CompletionStage<StatusView> of(final NodeSnapshot snapshot) {
-        return FailureMargin.of(node.quorum(), snapshot.view().quorum())
+        return question.offLoop(FailureMargin.of(node.quorum(), snapshot.view().quorum()))
                 .thenApply(mayFail -> StatusPicture.of(
                         new StatusSources(
                                 cluster,

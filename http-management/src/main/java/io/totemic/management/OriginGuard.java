@@ -12,9 +12,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
  * Keeps pages of other origins from reading what a node serves. A browser behind the firewall would otherwise fetch it
@@ -26,9 +28,14 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
  */
 final class OriginGuard {
 
+    /** For all responses: browsers must not give them to a foreign page as a script or a picture either. */
+    static final List<HttpHeader> HEADERS = List.of(
+            RawHeader.create("X-Content-Type-Options", "nosniff"),
+            RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"));
+
     private static final String LOCALHOST = "localhost";
 
-    private final Set<String> names = new TreeSet<>();
+    private final Set<String> names = ConcurrentHashMap.newKeySet();
     private final Set<String> proxies = new TreeSet<>();
     private boolean isOwnNameKnown;
 

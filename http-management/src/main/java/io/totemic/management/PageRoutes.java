@@ -5,8 +5,12 @@
 package io.totemic.management;
 
 import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.Uri;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
+import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
@@ -16,6 +20,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 final class PageRoutes extends AllDirectives {
 
     private static final String FOLDER = "io/totemic/management/page";
+    private static final Pattern FILE = Pattern.compile("[a-z]+[.][a-z]+");
 
     /** The page may load nothing from other hosts, run no script of a text, and be shown in no frame. */
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
@@ -28,8 +33,12 @@ final class PageRoutes extends AllDirectives {
                         RawHeader.create("Referrer-Policy", "no-referrer"),
                         RawHeader.create("Cache-Control", "no-cache")),
                 () -> get(() -> concat(
+                        // Below a prefix, the relative links of the page need the slash.
+                        pathEnd(() -> extractUri(uri -> redirect(Uri.create(uri.path() + "/"), StatusCodes.FOUND))),
                         pathSingleSlash(() -> getFromResource(FOLDER + "/index.html")),
                         path("openapi.json", () -> getFromResource("io/totemic/management/openapi.json")),
-                        pathPrefix("page", () -> getFromResourceDirectory(FOLDER)))));
+                        path(
+                                PathMatchers.segment("page").slash(PathMatchers.segment(FILE)),
+                                file -> getFromResource(FOLDER + "/" + file)))));
     }
 }

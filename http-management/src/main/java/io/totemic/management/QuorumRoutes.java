@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.Quorum;
+import io.totemic.config.NodeConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
@@ -46,7 +48,30 @@ final class QuorumRoutes extends AllDirectives {
         } catch (final IllegalArgumentException wrong) {
             return CompletableFuture.completedFuture(JsonAnswers.error(StatusCodes.BAD_REQUEST, wrong.getMessage()));
         }
-        return question.ask(() -> view(parts), view -> JsonAnswers.of(StatusCodes.OK, view));
+        return question.ask(() -> strangers(parts).thenCompose(unknown -> answer(parts, unknown)), Function.identity());
+    }
+
+    private CompletionStage<HttpResponse> answer(final List<NodeSet> parts, final NodeSet strangers) {
+        return strangers.isEmpty()
+                ? question.offLoop(view(parts)).thenApply(view -> JsonAnswers.of(StatusCodes.OK, view))
+                : CompletableFuture.completedFuture(JsonAnswers.error(
+                        StatusCodes.BAD_REQUEST, "split has node " + strangers + ", must be nodes of this cluster"));
+    }
+
+    /** The nodes in these parts that are neither members nor in the nodelist. */
+    private CompletionStage<NodeSet> strangers(final List<NodeSet> parts) {
+        if (parts == null) {
+            return CompletableFuture.completedFuture(NodeSet.EMPTY);
+        }
+        final NodeSet named = parts.stream().reduce(NodeSet.EMPTY, NodeSet::plus);
+        return quorum.status()
+                .thenApply(status -> named.minus(status.members()))
+                .thenCompose(absent -> absent.isEmpty()
+                        ? CompletableFuture.completedFuture(absent)
+                        : question.view()
+                                .thenApply(view -> absent.minus(NodeSet.copyOf(view.configured().stream()
+                                        .map(NodeConfig::nodeId)
+                                        .toList()))));
     }
 
     private CompletionStage<QuorumStatusView> view(final List<NodeSet> parts) {

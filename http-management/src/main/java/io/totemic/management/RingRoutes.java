@@ -5,6 +5,8 @@
 package io.totemic.management;
 
 import io.totemic.ClusterView;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -27,6 +29,28 @@ final class RingRoutes extends AllDirectives {
         return path(
                 PathMatchers.segment("cluster").slash("members"),
                 () -> get(() -> completeWithFuture(question.ask(this::members))));
+    }
+
+    /** {@code GET /cluster/members/NODE}, with an id or an address. Those of a Pekko Cluster are left to its routes. */
+    Route ofOne() {
+        return path(PathMatchers.segment("cluster").slash("members").slash(PathMatchers.remaining()), encoded -> {
+            final String name = URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8)
+                    .replaceFirst("/$", "");
+            return name.matches("[0-9]+|totemic:.*")
+                    ? get(() -> completeWithFuture(question.ask(view -> member(view, name))))
+                    : reject();
+        });
+    }
+
+    private HttpResponse member(final ClusterView view, final String name) {
+        return new ClusterPicture(view, addresses)
+                .members().members().stream()
+                        .filter(member ->
+                                member.nodeUid().equals(name) || member.node().equals(name))
+                        .findFirst()
+                        .map(member -> JsonAnswers.of(StatusCodes.OK, member))
+                        .orElseGet(
+                                () -> JsonAnswers.error(StatusCodes.NOT_FOUND, "node " + name + " is not on the ring"));
     }
 
     private HttpResponse members(final ClusterView view) {

@@ -32,10 +32,9 @@ final class RingStateRoutes extends AllDirectives {
     }
 
     private CompletionStage<RingView> ring() {
-        return node.views()
-                .get()
+        return question.offLoop(question.view())
                 .thenCombine(
-                        node.timers().get(),
+                        question.offLoop(node.timers().get()),
                         (view, timers) ->
                                 RingView.of(view, node.journal().meter().token(), rates.latest(), timers));
     }

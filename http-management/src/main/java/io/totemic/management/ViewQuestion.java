@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -25,8 +26,10 @@ final class ViewQuestion {
 
     private final Supplier<CompletionStage<ClusterView>> views;
     private final Duration timeout;
+    private final Executor executor;
 
-    ViewQuestion(final Supplier<CompletionStage<ClusterView>> views, final Duration timeout) {
+    ViewQuestion(final Supplier<CompletionStage<ClusterView>> views, final Duration timeout, final Executor executor) {
+        this.executor = executor;
         this.views = Objects.requireNonNull(views, "views");
         this.timeout = Objects.requireNonNull(timeout, "timeout");
     }
@@ -52,11 +55,18 @@ final class ViewQuestion {
         } catch (final RuntimeException refused) {
             return CompletableFuture.completedFuture(unavailable.apply(reason(refused)));
         }
-        return view.thenApply(answer)
-                .toCompletableFuture()
-                .copy()
-                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+        return offLoop(view.toCompletableFuture().copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS))
+                .thenApply(answer)
                 .exceptionally(failure -> unavailable.apply(reason(failure)));
+    }
+
+    /** The ring loop completes the answers of the node, and would also run whatever depends on them. */
+    <T> CompletionStage<T> offLoop(final CompletionStage<T> answer) {
+        return answer.whenCompleteAsync((value, failure) -> {}, executor);
+    }
+
+    CompletionStage<ClusterView> view() {
+        return views.get();
     }
 
     private String reason(final Throwable failure) {

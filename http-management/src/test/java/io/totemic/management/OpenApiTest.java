@@ -86,7 +86,7 @@ final class OpenApiTest {
         document.get("paths").fieldNames().forEachRemaining(described::add);
 
         assertThat(known.substring(known.indexOf("available are ") + "available are ".length())
-                        .split(", | and "))
+                        .split(", "))
                 .containsExactlyInAnyOrderElementsOf(described);
     }
 
@@ -94,8 +94,8 @@ final class OpenApiTest {
     void shouldAnswerAsDescribed() throws Exception {
         final List<String> streams = List.of("/cluster/live");
         for (final var path : document.get("paths").properties()) {
-            if (!streams.contains(path.getKey())) {
-                final HttpResponse<String> response = get(path.getKey());
+            if (!streams.contains(path.getKey()) && path.getValue().has("get")) {
+                final HttpResponse<String> response = get(path.getKey().replace("{node}", "1"));
                 assertThat(response.statusCode()).as(path.getKey()).isEqualTo(200);
                 assertMatches(path.getKey(), response, path.getValue().at("/get/responses/200/content"));
             }
@@ -104,6 +104,14 @@ final class OpenApiTest {
                 "the status",
                 get("/cluster/quorum?split=1%7C2,3,4"),
                 document.at("/paths/~1cluster~1quorum/get/responses/200/content"));
+    }
+
+    @Test
+    void shouldFindAMemberByItsAddress() throws Exception {
+        for (final String name :
+                List.of("2/", "totemic://house@127.0.0.2:5405", "totemic%3A%2F%2Fhouse%40127.0.0.2%3A5405")) {
+            assertThat(get("/cluster/members/" + name).body()).as(name).contains("db2");
+        }
     }
 
     @Test

@@ -26,7 +26,6 @@ public final class EventStreams {
     /** More are refused. */
     private static final int LISTENERS_MAX = 500;
 
-    private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
     /** Time for which a listener may take nothing although something waits for it. */
@@ -35,13 +34,15 @@ public final class EventStreams {
     private final SharedKillSwitch end = KillSwitches.shared("totemic-listeners");
     private final AtomicInteger listeners = new AtomicInteger();
     private final Duration patience;
+    private final Source<Object, ?> beats;
 
-    /** Streams that nobody listens to yet. */
-    public EventStreams() {
-        this(PATIENCE);
+    /** Streams that nobody listens to yet; each listener looks for news with each of its {@code beats}. */
+    public EventStreams(final Source<Object, ?> beats) {
+        this(beats, PATIENCE);
     }
 
-    EventStreams(final Duration patience) {
+    EventStreams(final Source<Object, ?> beats, final Duration patience) {
+        this.beats = beats;
         this.patience = patience;
     }
 
@@ -56,7 +57,7 @@ public final class EventStreams {
      * @param news creates, for each listener, a function that returns what is new since its last call
      */
     public Source<ByteString, NotUsed> of(final Supplier<Supplier<List<ByteString>>> news) {
-        return stream(ticks().statefulMapConcat((Creator<Function<Object, Iterable<ByteString>>>) () -> {
+        return stream(beats.statefulMapConcat((Creator<Function<Object, Iterable<ByteString>>>) () -> {
             final Supplier<List<ByteString>> next = news.get();
             return tick -> next.get();
         }));
@@ -67,7 +68,7 @@ public final class EventStreams {
 
     /** A stream of the latest event, which leaves out those that were replaced before the listener could take them. */
     public Source<ByteString, NotUsed> ofLatest(final Supplier<CompletionStage<Latest>> latest) {
-        return stream(ticks().mapAsync(1, tick -> latest.get())
+        return stream(beats.mapAsync(1, tick -> latest.get())
                 .statefulMapConcat((Creator<Function<Latest, Iterable<ByteString>>>) () -> {
                     final long[] last = {-1};
                     return value -> {
@@ -76,11 +77,6 @@ public final class EventStreams {
                         return isNew ? List.of(value.event()) : List.of();
                     };
                 }));
-    }
-
-    /** Ticks that nobody waits for are dropped. */
-    private static Source<Object, ?> ticks() {
-        return Source.tick(Duration.ZERO, INTERVAL, (Object) NotUsed.getInstance());
     }
 
     private Source<ByteString, NotUsed> stream(final Source<ByteString, ?> events) {

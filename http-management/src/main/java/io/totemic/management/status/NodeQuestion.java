@@ -78,7 +78,12 @@ public final class NodeQuestion {
      * @throws IOException if there is no answer
      */
     public static Answer ask(final String node, final String path) throws IOException {
-        try (Socket socket = new Socket()) {
+        return ask(new Socket(), node, path);
+    }
+
+    /** Like the other method, with a socket that is not connected yet, and is closed afterwards. */
+    static Answer ask(final Socket socket, final String node, final String path) throws IOException {
+        try (socket) {
             socket.setSoTimeout(TIMEOUT_MS);
             socket.connect(new InetSocketAddress(node.substring(0, node.lastIndexOf(':')), port(node)), TIMEOUT_MS);
             // With HTTP 1.0 the node closes the connection after its response and sends it in one piece.

@@ -32,10 +32,12 @@ public final class StatusClient {
     public static final String LEVEL = "Totemic-Level";
 
     private static final String USAGE = """
-            usage: totemic status [--json] [--node HOST:PORT] [--config FILE]
+            usage: totemic status [--json] [--node HOST:PORT] [--ca FILE] [--config FILE]
 
               --json             print JSON
-              --node HOST:PORT   where the node serves HTTP, by default 127.0.0.1:7626
+              --node HOST:PORT   where the node serves HTTP, by default 127.0.0.1:7626;
+                                 https://HOST:PORT for HTTPS
+              --ca FILE          certificates to trust for HTTPS, by default those of Java
               --config FILE      what to read if no node answers, by default
                                  /etc/corosync/corosync.conf
 
@@ -44,10 +46,12 @@ public final class StatusClient {
             """;
 
     private static final String DEFAULT_CONFIG = "/etc/corosync/corosync.conf";
+    private static final String HTTPS = "https://";
     private static final int UNKNOWN = 3;
 
     private String node = NodeQuestion.DEFAULT_NODE;
     private String config = DEFAULT_CONFIG;
+    private Path authorities;
     private boolean isJson;
 
     private final PrintStream out;
@@ -87,12 +91,14 @@ public final class StatusClient {
                 case "-h", "--help" -> {
                     return "";
                 }
-                case "--node", "--config", "-c" -> {
+                case "--node", "--ca", "--config", "-c" -> {
                     if (++i == arguments.size()) {
                         return "totemic status: " + argument + " needs a value\n";
                     }
                     if (argument.equals("--node")) {
                         node = arguments.get(i);
+                    } else if (argument.equals("--ca")) {
+                        authorities = Path.of(arguments.get(i));
                     } else {
                         config = arguments.get(i);
                     }
@@ -102,14 +108,19 @@ public final class StatusClient {
                 }
             }
         }
+        if (authorities != null && !node.startsWith(HTTPS)) {
+            return "totemic status: --ca needs --node https://HOST:PORT\n";
+        }
         return !NodeQuestion.isAddress(node) ? "totemic status: --node is " + node + ", must be HOST:PORT\n" : null;
     }
 
     private int print() {
         final boolean isColoured = !isJson && isTerminal();
         try {
-            final NodeQuestion.Answer answer =
-                    NodeQuestion.ask(node, "/cluster/status?format=" + (isJson ? JSON : isColoured ? COLOUR : TEXT));
+            final String path = "/cluster/status?format=" + (isJson ? JSON : isColoured ? COLOUR : TEXT);
+            final NodeQuestion.Answer answer = node.startsWith(HTTPS)
+                    ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path)
+                    : NodeQuestion.ask(node, path);
             print(answer.success());
             return statusOf(answer.header(LEVEL));
         } catch (final IOException unreachable) {

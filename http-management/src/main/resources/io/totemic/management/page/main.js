@@ -63,6 +63,9 @@ function mark(level, title) {
 function connected(text, isLive) {
   document.body.classList.toggle("gone", !isLive);
   setText(byId("connection"), text);
+  if (!isLive) {
+    setText(byId("announcement"), "The node does not answer");
+  }
 }
 
 listen({

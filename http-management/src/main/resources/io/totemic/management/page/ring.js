@@ -34,11 +34,11 @@ export class Ring {
     const step = (nowMs) => {
       if (!still.matches) {
         this.#turn = (this.#turn + (nowMs - this.#lastMs) / this.#turnMs) % 1;
+        const spot = on(RADIUS, this.#turn);
+        this.#token.setAttribute("cx", spot.x);
+        this.#token.setAttribute("cy", spot.y);
       }
       this.#lastMs = nowMs;
-      const spot = on(RADIUS, this.#turn);
-      this.#token.setAttribute("cx", spot.x);
-      this.#token.setAttribute("cy", spot.y);
       requestAnimationFrame(step);
     };
     requestAnimationFrame(step);
@@ -62,7 +62,7 @@ export class Ring {
     // Without messages the token is held at each turn.
     const isIdle = rates?.deliveredMessages === 0;
     if (cutOff.size > 0) {
-      this.#write(`${members.length - cutOff.size} + ${cutOff.size}`, "only a question");
+      this.#write(`${cutOff.size} of ${members.length} cut off`, "only a question");
     } else if (isWhole) {
       this.#write(
         `${members.length} ${members.length === 1 ? "node" : "nodes"}`,

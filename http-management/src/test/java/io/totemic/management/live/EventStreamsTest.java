@@ -29,6 +29,8 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class EventStreamsTest {
 
+    private static final Source<Object, ?> BEATS = Source.tick(Duration.ZERO, Duration.ofMillis(100), "beat");
+
     private ActorSystem<Void> system;
 
     @BeforeAll
@@ -49,7 +51,7 @@ final class EventStreamsTest {
         final AtomicInteger asked = new AtomicInteger();
         final ByteString first = ByteString.fromString("a");
         final ByteString second = ByteString.fromString("b");
-        final List<ByteString> received = new EventStreams()
+        final List<ByteString> received = new EventStreams(BEATS)
                 .ofLatest(() -> CompletableFuture.completedFuture(
                         asked.incrementAndGet() < 3 ? new Latest(7, first) : new Latest(8, second)))
                 .take(3)
@@ -63,7 +65,7 @@ final class EventStreamsTest {
 
     @Test
     void shouldCutOffAListenerThatReadsNothing() {
-        final EventStreams streams = new EventStreams(Duration.ofMillis(300));
+        final EventStreams streams = new EventStreams(BEATS, Duration.ofMillis(300));
         final AtomicInteger made = new AtomicInteger();
         final Source<ByteString, ?> events =
                 streams.of(() -> () -> List.of(ByteString.fromInts(made.incrementAndGet())));
@@ -80,7 +82,7 @@ final class EventStreamsTest {
 
     @Test
     void shouldEndAllStreams() throws Exception {
-        final EventStreams streams = new EventStreams();
+        final EventStreams streams = new EventStreams(BEATS);
         final CompletableFuture<?> end =
                 streams.of(() -> List::of).runWith(Sink.ignore(), system).toCompletableFuture();
 

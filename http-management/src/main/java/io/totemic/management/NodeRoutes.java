@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import io.totemic.management.live.EventStreams;
+import io.totemic.management.live.Pulse;
+import io.totemic.management.live.RateHistory;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.AllDirectives;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * The routes of one node, by their paths. Requests for other paths are rejected, so that a server can try those of
+ * other libraries. Closing it ends the streams of its listeners.
+ */
+final class NodeRoutes extends AllDirectives implements AutoCloseable {
+
+    private static final String MEMBER = "/cluster/members/{node}";
+    private static final String KEY = "/cluster/cmap/{key}";
+
+    private final Map<String, Route> byPath = new LinkedHashMap<>();
+    private final ActorSystem<?> system;
+    private final NodeParts node;
+    private final ViewQuestion question;
+    private final OriginGuard origins;
+    private final RateHistory rates;
+    private final EventStreams streams;
+    private final MetricsRoutes metrics;
+
+    /** Without {@code /ready} and {@code /alive}. Starts to measure rates. */
+    NodeRoutes(
+            final ActorSystem<?> system,
+            final NodeParts node,
+            final ServedCluster cluster,
+            final Duration viewTimeout,
+            final WriteGuard guard) {
+        this.system = system;
+        this.node = node;
+        question = new ViewQuestion(node.views(), viewTimeout, system.executionContext());
+        origins =
+                new OriginGuard(cluster.names(), system.settings().config().getStringList("totemic.management.hosts"));
+        rates = new RateHistory(node.journal().meter());
+        streams = new EventStreams(new Pulse(system, this::lastEvent).beats());
+        metrics = new MetricsRoutes(question, node, cluster.name());
+        addAll(cluster, guard);
+        rates.start(system);
+    }
+
+    private void addAll(final ServedCluster cluster, final WriteGuard guard) {
+        final NodeStatus status = new NodeStatus(question, node, cluster.name());
+        final RingRoutes members = new RingRoutes(question, cluster.addresses());
+        final Route page = new PageRoutes().routes();
+        // Not for what programs act on, such as the lease of the quorum.
+        final SharedAnswers shared = new SharedAnswers(this::lastEvent, System::nanoTime);
+        add("/cluster/status", shared.of(new StatusRoutes(question, status).routes()));
+        add("/cluster/events", new EventRoutes(node.journal(), streams).routes());
+        add("/cluster/members", shared.of(members.routes()));
+        add(MEMBER, members.ofOne());
+        add("/cluster/quorum", new QuorumRoutes(question, node.quorum()).routes());
+        add("/cluster/ring", shared.of(new RingStateRoutes(question, node, rates).routes()));
+        add("/cluster/history", shared.of(new HistoryRoutes(node.journal()).routes()));
+        add("/cluster/groups", shared.of(new GroupRoutes(question, node).routes()));
+        add("/cluster/links", shared.of(new LinkRoutes(question).routes()));
+        add("/cluster/rates", shared.of(new RateRoutes(rates).routes()));
+        add("/cluster/live", new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes());
+        add("/cluster/cmap", new CmapRoutes(question, cluster.keys()).routes());
+        add(KEY, new CmapWriteRoutes(question, cluster.keys(), guard).routes());
+        add("/cluster/keys", new KeyRoutes(question, node.keys()).routes());
+        add("/cluster/drops", new DropRoutes(question).routes());
+        add("/cluster/capabilities", new CapabilityRoutes(question).routes());
+        add("/metrics", shared.of(metrics.routes()));
+        add("/openapi.json", page);
+        add("/", page);
+    }
+
+    /** For a server on which Pekko Management does not answer probes; called before the first request. */
+    void addHealth() {
+        final Route health = new HealthRoutes(system, question, node.replicas()).routes();
+        add("/ready", health);
+        add("/alive", health);
+    }
+
+    private void add(final String path, final Route route) {
+        final Route lenient = ignoreTrailingSlash(() -> route);
+        final Route withoutBody = RequestBodies.skip(lenient);
+        byPath.put(path, extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient));
+    }
+
+    private long lastEvent() {
+        return node.journal().page().last();
+    }
+
+    /** As the OpenAPI document has them. */
+    Set<String> paths() {
+        return byPath.keySet();
+    }
+
+    /** The route that may serve a path. */
+    Optional<Route> find(final String path) {
+        final String bare = withoutSlash(path);
+        if (bare.startsWith("/cluster/members/")) {
+            return Optional.of(byPath.get(MEMBER));
+        }
+        if (bare.startsWith("/cluster/cmap/")) {
+            return Optional.of(byPath.get(KEY));
+        }
+        return Optional.ofNullable(byPath.get(bare.isEmpty() || bare.startsWith("/page/") ? "/" : bare));
+    }
+
+    static String withoutSlash(final String path) {
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
+    }
+
+    /** Keeps pages of other origins away from {@code route}. */
+    Route forOwnOrigin(final Route route) {
+        return respondWithHeaders(
+                OriginGuard.HEADERS,
+                () -> extractRequest(request -> origins.refusal(request)
+                        .map(reason -> RequestBodies.refuse(JsonAnswers.error(StatusCodes.FORBIDDEN, reason)))
+                        .orElse(route)));
+    }
+
+    @Override
+    public void close() {
+        streams.stop();
+        rates.stop();
+        metrics.close();
+    }
+}

@@ -1,0 +1,46 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management.access;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Whether there is HTTPS, and who may change something. Everybody who reaches a port may read.
+ *
+ * @param tokenFile whoever sends its content as a bearer token may change something
+ * @param isWritable whether anything can be changed; {@code pekko.management.http.route-providers-read-only = false}
+ *     allows that too
+ */
+public record AccessSettings(Optional<HttpsSettings> https, Optional<Path> tokenFile, boolean isWritable) {
+
+    /** No HTTPS, and nobody may change anything. */
+    public static final AccessSettings READ_ONLY = new AccessSettings(Optional.empty(), Optional.empty(), false);
+
+    public AccessSettings {
+        Objects.requireNonNull(https, "https");
+        Objects.requireNonNull(tokenFile, "tokenFile");
+    }
+
+    /** Whether there is a token or an authority for clients. */
+    public boolean hasCredentials() {
+        return tokenFile.isPresent() || clientAuthorities().isPresent();
+    }
+
+    Optional<Path> clientAuthorities() {
+        return https.flatMap(HttpsSettings::clientAuthorities);
+    }
+
+    /**
+     * Reads all files.
+     *
+     * @throws UnusableFileException for the first one that cannot be used
+     */
+    public void check() {
+        https.ifPresent(TlsEngines::contextOf);
+        tokenFile.ifPresent(TokenFile::read);
+    }
+}

@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management.access;
+
+import io.totemic.annotation.InternalApi;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.model.SslSessionInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Recognises those who may change something. The files are read for each request, so what is withdrawn stops working
+ * at once, also on open connections; a file that cannot be used admits nobody. Safe from any thread.
+ */
+@InternalApi
+public final class Credentials {
+
+    private static final Logger LOG = LoggerFactory.getLogger("totemic.MAIN");
+    private static final String BEARER = "Bearer ";
+
+    private final AccessSettings settings;
+    private final Map<Path, String> complaints = new ConcurrentHashMap<>();
+
+    /** Those in the files of {@code settings}. */
+    public Credentials(final AccessSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Who has sent the request, for the log; empty if that is nobody who may change something. */
+    public Optional<String> senderOf(final HttpRequest request) {
+        return request.getAttribute(AttributeKeys.sslSession)
+                .flatMap(this::subjectOf)
+                .or(() -> isPrivate(request) && hasToken(request)
+                        ? Optional.of("a holder of the token")
+                        : Optional.empty())
+                .map(who -> who
+                        + addressOf(request)
+                                .map(address -> " at " + address.getHostAddress())
+                                .orElse(""));
+    }
+
+    /** Whether nobody on the network could read the request. */
+    public static boolean isPrivate(final HttpRequest request) {
+        return request.getAttribute(AttributeKeys.sslSession).isPresent()
+                || addressOf(request).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    private static Optional<InetAddress> addressOf(final HttpRequest request) {
+        return request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress);
+    }
+
+    private boolean hasToken(final HttpRequest request) {
+        final String header =
+                request.getHeader("Authorization").map(HttpHeader::value).orElse("");
+        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            return false;
+        }
+        final byte[] given = header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8);
+        return settings.tokenFile()
+                .flatMap(file -> read(file, TokenFile::read))
+                .filter(token -> MessageDigest.isEqual(given, token.getBytes(StandardCharsets.UTF_8)))
+                .isPresent();
+    }
+
+    private Optional<String> subjectOf(final SslSessionInfo tls) {
+        return settings.clientAuthorities()
+                .flatMap(file -> read(file, PemFiles::authorities))
+                .flatMap(authorities -> {
+                    try {
+                        final Certificate[] sent = tls.getSession().getPeerCertificates();
+                        final X509Certificate[] chain = Arrays.copyOf(sent, sent.length, X509Certificate[].class);
+                        chain[0].checkValidity();
+                        authorities.checkClientTrusted(
+                                chain, chain[0].getPublicKey().getAlgorithm());
+                        return Optional.of(chain[0].getSubjectX500Principal().getName());
+                    } catch (final SSLPeerUnverifiedException | CertificateException unknown) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    private <T> Optional<T> read(final Path file, final Function<Path, T> reader) {
+        try {
+            final T content = reader.apply(file);
+            complaints.remove(file);
+            return Optional.of(content);
+        } catch (final UnusableFileException refused) {
+            if (!refused.getMessage().equals(complaints.put(file, refused.getMessage()))) {
+                LOG.warn("This file admits nobody to HTTP: {}", refused.getMessage());
+            }
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management.access;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reads a bearer token. Source: RFC 6750, section 2.1. */
+final class TokenFile {
+
+    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,1024}");
+
+    private TokenFile() {}
+
+    /** The token, without white space around it; throws {@link UnusableFileException}. */
+    static String read(final Path file) {
+        try {
+            // The group may read it, because that is how Kubernetes gives secrets to users other than root.
+            final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
+            if (mode.contains(PosixFilePermission.OTHERS_READ) || mode.contains(PosixFilePermission.OTHERS_WRITE)) {
+                throw new UnusableFileException(
+                        file,
+                        "its mode is " + PosixFilePermissions.toString(mode) + ", must give other users no access");
+            }
+            final String token =
+                    Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+            if (!TOKEN.matcher(token).matches()) {
+                throw new UnusableFileException(file, "a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
+            }
+            return token;
+        } catch (final IOException unreadable) {
+            throw new UnusableFileException(file, unreadable);
+        }
+    }
+}
