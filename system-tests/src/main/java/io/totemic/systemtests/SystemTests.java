@@ -5,6 +5,7 @@
 package io.totemic.systemtests;
 
 import io.totemic.systemtests.harness.ScenarioFailure;
+import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
 import io.totemic.systemtests.member.MapMemberCommand;
 import io.totemic.systemtests.member.MemberCommand;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Command;
             FullHeapScenario.class,
             GroupsScenario.class,
             HostileScenario.class,
+            HttpLoadScenario.class,
             IdleScenario.class,
             KillsScenario.class,
             LossScenario.class,

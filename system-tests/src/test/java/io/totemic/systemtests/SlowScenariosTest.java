@@ -26,6 +26,7 @@ final class SlowScenariosTest {
                 "groups --seconds 60",
                 "hostile",
                 "hostile --replay",
+                "http",
                 "idle",
                 "kills",
                 "loss",

@@ -56,6 +56,11 @@ public class Ring extends Cluster {
         }
     }
 
+    /** Where its nodes listen. */
+    public final RingOptions options() {
+        return options;
+    }
+
     /** All nodes of the nodelist. */
     public final List<Integer> nodes() {
         return nodes(nodeCount);

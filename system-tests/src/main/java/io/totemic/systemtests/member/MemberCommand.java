@@ -177,6 +177,7 @@ public final class MemberCommand implements Callable<Integer> {
                                 "churn",
                                 Props.empty());
             case "END-CHURN" -> churn.tell(new GroupChurn.End());
+            case "JOIN" -> node.totemic().joinBytes(words[1], events -> {}, listening, 0);
             case "GROUPS" -> reportGroups();
             case "STREAM" -> streamed = new StreamedMember(node.totemic(), node.system());
             case "STREAM-WRITE" -> streamed.write(number(words[1]));

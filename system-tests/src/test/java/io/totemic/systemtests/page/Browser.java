@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.systemtests.harness.Cluster;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,8 +35,10 @@ import java.util.stream.Stream;
 /** A page in a Chromium without a window, over its DevTools protocol. Closing it ends the browser. */
 final class Browser implements AutoCloseable {
 
-    private static final List<String> PROGRAMS =
-            List.of("/usr/bin/chromium", "/usr/bin/chromium-browser", "/usr/bin/google-chrome");
+    /** The only name that the browser can resolve; it stands for 127.0.0.1. */
+    static final String FOREIGN_NAME = "foreign.test";
+
+    private static final List<String> PROGRAMS = List.of("chromium", "chromium-browser", "google-chrome");
     private static final String LISTENING = "DevTools listening on ";
     private static final long ANSWER_S = 30;
     private static final long POLL_MS = 20;
@@ -51,26 +54,33 @@ final class Browser implements AutoCloseable {
 
     /** The browser of this host; empty if none is installed. */
     static Optional<String> program() {
-        return PROGRAMS.stream()
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
+                .flatMap(folder -> PROGRAMS.stream().map(name -> folder + "/" + name))
                 .filter(program -> Files.isExecutable(Path.of(program)))
                 .findFirst();
     }
 
     /** Starts a browser with an empty page. */
     Browser(final String program) throws Exception {
-        process = new ProcessBuilder(
-                        program,
-                        "--headless=new",
-                        // Its sandbox refuses root, which builds often run as; it only sees pages of ours.
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--hide-scrollbars",
-                        "--no-first-run",
-                        "--remote-debugging-port=0",
-                        "--user-data-dir=" + profile,
-                        "about:blank")
-                .redirectErrorStream(true)
-                .start();
+        final List<String> command = new ArrayList<>(List.of(
+                program,
+                "--headless=new",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-quic",
+                "--no-proxy-server",
+                "--host-resolver-rules=MAP " + FOREIGN_NAME + " 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                "--disable-gpu",
+                "--hide-scrollbars",
+                "--no-first-run",
+                "--remote-debugging-port=0",
+                "--user-data-dir=" + profile,
+                "about:blank"));
+        if (System.getProperty("user.name").equals("root")) {
+            command.add(1, "--no-sandbox"); // it refuses root otherwise
+        }
+        process = new ProcessBuilder(command).redirectErrorStream(true).start();
         final URI browser = URI.create(address());
         final HttpResponse<String> created = client.send(
                 HttpRequest.newBuilder(URI.create("http://" + browser.getAuthority() + "/json/new"))
@@ -141,12 +151,56 @@ final class Browser implements AutoCloseable {
         return answer.get(ANSWER_S, TimeUnit.SECONDS).get("result");
     }
 
-    /** Opens an address in a window of that size. */
-    void open(final String url, final int width, final int height) throws Exception {
+    void open(final String url) throws Exception {
+        call("Page.navigate", Map.of("url", url));
+    }
+
+    /** Sets the width of the window, and the scheme: light or dark. Nothing moves, so all is at once where it stays. */
+    void look(final int width, final String scheme) throws Exception {
         call(
                 "Emulation.setDeviceMetricsOverride",
-                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
-        call("Page.navigate", Map.of("url", url));
+                Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+        call(
+                "Emulation.setEmulatedMedia",
+                Map.of(
+                        "features",
+                        List.of(
+                                Map.of("name", "prefers-color-scheme", "value", scheme),
+                                Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
+        evaluate("new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+    }
+
+    /** Lets things move again, in the browser's own scheme. */
+    void move() throws Exception {
+        call("Emulation.setEmulatedMedia", Map.of("features", List.of()));
+    }
+
+    /** Clicks with the mouse in the middle of an element. */
+    void click(final String selector) throws Exception {
+        final JsonNode box = evaluate("document.querySelector('" + selector + "').getBoundingClientRect().toJSON()");
+        final double x = box.get("x").asDouble() + box.get("width").asDouble() / 2;
+        final double y = box.get("y").asDouble() + box.get("height").asDouble() / 2;
+        for (final String type : List.of("mousePressed", "mouseReleased")) {
+            call("Input.dispatchMouseEvent", Map.of("type", type, "x", x, "y", y, "button", "left", "clickCount", 1));
+        }
+    }
+
+    void press(final String key, final int code) throws Exception {
+        for (final String type : List.of("keyDown", "keyUp")) {
+            call("Input.dispatchKeyEvent", Map.of("type", type, "key", key, "windowsVirtualKeyCode", code));
+        }
+    }
+
+    /** What axe-core finds that keeps people from using the page. */
+    JsonNode barriers() throws Exception {
+        if (!evaluate("'axe' in window").asBoolean()) {
+            try (InputStream script = Browser.class.getResourceAsStream("/axe.min.js")) {
+                evaluate(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        return evaluate("""
+                axe.run({preload: false}).then(result => result.violations.flatMap(rule =>
+                    rule.nodes.map(node => `${rule.impact} ${rule.id} at ${node.target}: ${node.failureSummary}`)))""");
     }
 
     /** The value of an expression in the page. */

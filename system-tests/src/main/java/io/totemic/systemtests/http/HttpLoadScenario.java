@@ -1,0 +1,137 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.http;
+
+import io.totemic.systemtests.harness.Histograms;
+import io.totemic.systemtests.harness.LoadedRingScenario;
+import io.totemic.systemtests.harness.Ring;
+import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.ScenarioFailure;
+import io.totemic.systemtests.harness.Traffic;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Listeners and requests at a member of a loaded ring. Two controls tell what the member does to its ring from what
+ * any work on the same cores does: the same clients at a server that does nothing, and at a node of another cluster.
+ */
+@Command(name = "http", description = "Measures the rotation while a node serves many listeners and requests.")
+public final class HttpLoadScenario extends LoadedRingScenario {
+
+    private static final int SERVING = 1;
+    private static final int MESSAGE_BYTES = 1000;
+    private static final int DEAF_LISTENERS = 5;
+    private static final int WITHOUT_PAUSE = 1_000_000;
+    private static final double ALLOWED_RATIO = 1.3;
+    private static final String LIVE = "/cluster/live";
+    private static final String EVENTS = "/cluster/events";
+
+    @Option(names = "--listeners", defaultValue = "200", description = "By default ${DEFAULT-VALUE}.")
+    private int listeners;
+
+    @Option(names = "--requests", defaultValue = "500", description = "Per second; by default ${DEFAULT-VALUE}.")
+    private int requests;
+
+    @Option(
+            names = "--rate",
+            defaultValue = "1000",
+            description = "Messages per second of each node, 0 to saturate the ring; by default ${DEFAULT-VALUE}.")
+    private int rate;
+
+    @Option(
+            names = "--seconds",
+            defaultValue = "60",
+            description = "How long the member serves; each other part takes a third of it.")
+    private int seconds;
+
+    @Option(names = "--warm-up", defaultValue = "60", description = "Seconds of requests for the compilers.")
+    private int warmUpS;
+
+    @Override
+    protected String title() {
+        ScenarioFailure.unless(requests >= 1 && seconds >= 3, "--requests must be at least 1, --seconds at least 3");
+        return "HTTP: " + listeners + " listeners and " + requests + " requests/s, while each node sends "
+                + (rate == Traffic.SATURATING ? "without pause" : rate + " messages/s");
+    }
+
+    @Override
+    protected void disturb(final Ring ring, final Traffic traffic) throws Exception {
+        final int memberPort = ring.options().httpPort(SERVING);
+        final int outsiderPort = ring.options().httpPort(NODES + 1);
+        final RingOptions beside = RingOptions.of(
+                "--port", String.valueOf(ring.options().port() + 2), "--http-port", String.valueOf(outsiderPort));
+        try (Ring other = new Ring(beside, 1).withMembers();
+                EmptyServer empty = new EmptyServer();
+                Listeners deaf = new Listeners(memberPort, DEAF_LISTENERS, LIVE)) {
+            report().say("ring %s of another cluster formed", other.awaitRing().ringId());
+            traffic.write(rate, MESSAGE_BYTES);
+            warmUp(memberPort, outsiderPort);
+
+            final Traffic.Action rest = () -> TimeUnit.SECONDS.sleep(seconds / 3);
+            final Histogram without = measure(ring, traffic, "without HTTP", rest);
+            final double emptyUs = p99Us(ring, traffic, "at an empty server", empty.port(), seconds / 3);
+            final double outsiderUs = p99Us(ring, traffic, "at another cluster", outsiderPort, seconds / 3);
+            final double memberUs = p99Us(ring, traffic, "at the member", memberPort, seconds);
+            without.add(measure(ring, traffic, "without HTTP again", rest));
+
+            final double withoutUs = Histograms.micros(without, 99);
+            report().say(
+                            "rotation p99 is %.0f us without HTTP; %.2f times that with the clients at an empty server,"
+                                    + " %.2f at another cluster, %.2f at the member",
+                            withoutUs, emptyUs / withoutUs, outsiderUs / withoutUs, memberUs / withoutUs);
+            report().claim(
+                            memberUs <= ALLOWED_RATIO * outsiderUs,
+                            "rotation p99 is %.2f times that with the same work at another cluster, allowed %.1f",
+                            memberUs / outsiderUs,
+                            ALLOWED_RATIO);
+            final int cutOff = deaf.cutOff();
+            report().claim(
+                            cutOff == DEAF_LISTENERS,
+                            "%d of %d listeners that do not read were cut off",
+                            cutOff,
+                            DEAF_LISTENERS);
+        }
+    }
+
+    private void warmUp(final int... ports) throws Exception {
+        for (final int port : ports) {
+            try (Listeners listening = new Listeners(port, listeners, LIVE, EVENTS);
+                    RequestLoad load = new RequestLoad(port, WITHOUT_PAUSE)) {
+                listening.read(warmUpS / ports.length);
+                report().say("warmed up with %d requests", load.answered());
+            }
+        }
+    }
+
+    private double p99Us(final Ring ring, final Traffic traffic, final String what, final int port, final int lengthS)
+            throws Exception {
+        try (Listeners listening = new Listeners(port, listeners, LIVE, EVENTS);
+                RequestLoad load = new RequestLoad(port, requests)) {
+            final long startNs = System.nanoTime();
+            listening.read(1);
+            final AtomicLong bytes = new AtomicLong();
+            final Histogram rotation = measure(ring, traffic, what, () -> bytes.set(listening.read(lengthS)));
+            final double perSecond = load.answered() * 1e9 / (System.nanoTime() - startNs);
+            report().claim(
+                            perSecond >= 0.98 * requests,
+                            "%.0f requests/s were answered, listeners read %d bytes/s",
+                            perSecond,
+                            bytes.get() / lengthS);
+            return Histograms.micros(rotation, 99);
+        }
+    }
+
+    private Histogram measure(final Ring ring, final Traffic traffic, final String what, final Traffic.Action action)
+            throws Exception {
+        final long pid = ring.process(SERVING).pid();
+        final ThreadTimes before = ThreadTimes.of(pid);
+        final Histogram rotation = traffic.measure(what, action).rotation();
+        report().row("    node %d: %s", SERVING, ThreadTimes.of(pid).since(before, rotation.getTotalCount()));
+        return rotation;
+    }
+}
