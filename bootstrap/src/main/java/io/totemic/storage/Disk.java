@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.concurrent.Executor;
 
 /**
- * A directory, and the threads that may wait for it. After a power failure, any part of what was not synced may be
+ * A directory, and the threads that may wait for it. After a power failure, any sectors of what was not synced may be
  * missing. Methods that throw {@link IOException} block: call them only from tasks given to {@link #execute}.
  */
 @InternalApi

@@ -77,18 +77,18 @@ public final class RecordFile {
     }
 
     /**
-     * Adds a record that is not empty. Call {@link #replace} first, and again after an exception: if a sync has failed,
+     * Adds a record. Call {@link #replace} first, and again after an exception: if a sync has failed,
      * here or in an earlier process, the kernel may show bytes that it will never write.
      */
     public void append(final byte[] content) throws IOException {
         write(content);
-        if (endOffset + RecordFormat.HEADER_BYTES > sizeBytes) {
+        if (endOffset > sizeBytes) {
             file.write(endOffset, new byte[GROWTH_BYTES]);
             sizeBytes = endOffset + GROWTH_BYTES;
         }
         file.sync();
-        // The end mark shows that the record was complete, should it be damaged later. The next record overwrites it.
-        file.write(endOffset, format.header(endOffset, new byte[0]));
+        // Shows that the record was complete, should it be damaged later. Within one sector, which no disk tears.
+        file.write(0, format.syncedUpTo(endOffset).fileHeader());
     }
 
     /**
@@ -99,6 +99,23 @@ public final class RecordFile {
         close();
         final String next = name + ".next";
         file = disk.open(next);
+        try {
+            fill(records);
+        } catch (final IOException e) {
+            // If the volume is full, the node's other files need the space.
+            file.truncate(0);
+            throw e;
+        }
+        if (isDamaged && disk.exists(name)) {
+            disk.rename(name, name + ".damaged");
+        }
+        isDamaged = false;
+        disk.rename(next, name);
+        disk.syncDirectory();
+        sizeBytes = endOffset;
+    }
+
+    private void fill(final List<byte[]> records) throws IOException {
         file.truncate(0);
         format = RecordFormat.of(records);
         file.write(0, format.fileHeader());
@@ -107,13 +124,6 @@ public final class RecordFile {
             write(content);
         }
         file.sync();
-        if (isDamaged && disk.exists(name)) {
-            disk.rename(name, name + ".damaged");
-        }
-        isDamaged = false;
-        disk.rename(next, name);
-        disk.syncDirectory();
-        sizeBytes = endOffset;
     }
 
     private void write(final byte[] content) throws IOException {

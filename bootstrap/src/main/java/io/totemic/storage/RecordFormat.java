@@ -14,16 +14,16 @@ import java.util.zip.CRC32C;
  * The bytes of a {@link RecordFile}. Big-endian; checksums are CRC-32C.
  *
  * <pre>
- * file     "TOTEMLOG", format i32 = 1, length of its first write i64, salt i32, checksum of these i32; records; zeros
+ * file     "TOTEMLOG", format i32 = 1, synced length i64, salt i32, checksum of these i32; records; zeros
  * record   mark i32, length i32, checksum of the content i32, checksum of salt, offset and the last two i32; content
  * </pre>
  *
  * <p>Every later format keeps the length of the file's header, and the places of format and checksum in it.
  *
- * @param firstBytes how much was synced before the file got its name
+ * @param syncedBytes how much of the file has been synced at least
  * @param salt differs between files, so that a block of an earlier file does not pass for a record
  */
-record RecordFormat(int number, long firstBytes, int salt) {
+record RecordFormat(int number, long syncedBytes, int salt) {
 
     static final int NUMBER = 1;
     static final int FILE_HEADER_BYTES = 28;
@@ -50,11 +50,16 @@ record RecordFormat(int number, long firstBytes, int salt) {
                 .filter(format -> Arrays.equals(format.fileHeader(), fileHeader));
     }
 
+    /** For the same file, after a sync at this length. */
+    RecordFormat syncedUpTo(final long lengthBytes) {
+        return new RecordFormat(number, lengthBytes, salt);
+    }
+
     byte[] fileHeader() {
         final ByteBuffer buffer = ByteBuffer.allocate(FILE_HEADER_BYTES)
                 .putLong(MAGIC)
                 .putInt(number)
-                .putLong(firstBytes)
+                .putLong(syncedBytes)
                 .putInt(salt);
         return buffer.putInt(checksum(Arrays.copyOf(buffer.array(), buffer.position())))
                 .array();
@@ -71,14 +76,14 @@ record RecordFormat(int number, long firstBytes, int salt) {
                 .array();
     }
 
-    /** The length of the content, if the bytes at {@code index} are an intact header for this offset of the file. */
-    int lengthAt(final long offset, final ByteBuffer bytes, final int index) {
-        if (bytes.getInt(index) != MARK) {
+    /** The length of the content, if these bytes are an intact header for this offset of the file. */
+    int lengthAt(final long offset, final ByteBuffer bytes) {
+        if (bytes.getInt(0) != MARK) {
             return NO_RECORD;
         }
-        final int length = bytes.getInt(index + Integer.BYTES);
-        final int expected = headerChecksum(offset, length, bytes.getInt(index + 2 * Integer.BYTES));
-        return length >= 0 && bytes.getInt(index + 3 * Integer.BYTES) == expected ? length : NO_RECORD;
+        final int length = bytes.getInt(Integer.BYTES);
+        final int expected = headerChecksum(offset, length, bytes.getInt(2 * Integer.BYTES));
+        return length >= 0 && bytes.getInt(3 * Integer.BYTES) == expected ? length : NO_RECORD;
     }
 
     private int headerChecksum(final long offset, final int length, final int ofContent) {

@@ -12,8 +12,6 @@ import java.util.function.Consumer;
 /** Reads the records of a file up to the first that is not intact, and tells a torn write from damage. */
 final class RecordReader {
 
-    private static final int WINDOW_BYTES = 256 * 1024;
-
     private final Disk.File file;
     private final RecordFormat format;
     private final long sizeBytes;
@@ -50,14 +48,14 @@ final class RecordReader {
     /** Passes on the intact records, and says what follows them. */
     private RecordFile.Condition readRecords(final Consumer<byte[]> records) throws IOException {
         for (byte[] content = next(); content != null; content = next()) {
-            // A record without content that was appended is the end mark.
-            if (content.length == 0 && offset >= format.firstBytes()) {
-                return examineRest(offset + RecordFormat.HEADER_BYTES);
-            }
             records.accept(content);
             offset += RecordFormat.HEADER_BYTES + (long) content.length;
         }
-        return offset < format.firstBytes() ? RecordFile.Condition.DAMAGED : examineRest(offset);
+        if (offset < format.syncedBytes()) {
+            return RecordFile.Condition.DAMAGED;
+        }
+        final byte[] rest = file.read(offset, (int) Math.min(RecordFormat.HEADER_BYTES, sizeBytes - offset));
+        return Arrays.equals(rest, new byte[rest.length]) ? RecordFile.Condition.INTACT : RecordFile.Condition.TORN;
     }
 
     /** Null if there is no intact record. */
@@ -67,30 +65,11 @@ final class RecordReader {
             return null;
         }
         final byte[] header = file.read(offset, RecordFormat.HEADER_BYTES);
-        final int length = format.lengthAt(offset, ByteBuffer.wrap(header), 0);
+        final int length = format.lengthAt(offset, ByteBuffer.wrap(header));
         if (length == RecordFormat.NO_RECORD || length > sizeBytes - contentOffset) {
             return null;
         }
         final byte[] content = file.read(contentOffset, length);
         return Arrays.equals(header, format.header(offset, content)) ? content : null;
-    }
-
-    /** A header is written only when all before it is synced. So if there is a later one, no write was torn here. */
-    private RecordFile.Condition examineRest(final long from) throws IOException {
-        boolean isBlank = true;
-        for (long start = from; start < sizeBytes; start += WINDOW_BYTES) {
-            final int length = (int) Math.min(WINDOW_BYTES + RecordFormat.HEADER_BYTES, sizeBytes - start);
-            final ByteBuffer window = ByteBuffer.wrap(file.read(start, length));
-            for (int i = 0; i < length; i++) {
-                isBlank &= window.get(i) == 0;
-                if (!isBlank
-                        && start + i > offset
-                        && i + RecordFormat.HEADER_BYTES <= length
-                        && format.lengthAt(start + i, window, i) != RecordFormat.NO_RECORD) {
-                    return RecordFile.Condition.DAMAGED;
-                }
-            }
-        }
-        return isBlank ? RecordFile.Condition.INTACT : RecordFile.Condition.TORN;
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.storage.RecordFile.Condition;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class RecordFileTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The bytes of a file with four records, up to the end of its end mark. */
+    /** The bytes of a file with four records, without the zeros after them. */
     private byte[] written() throws IOException {
         final RecordFile file = file();
         file.replace(List.of(bytes("label"), bytes("")));
@@ -45,7 +46,7 @@ final class RecordFileTest {
         file.append(bytes("second"));
         file.close();
         return Arrays.copyOf(
-                onDisk(), RecordFormat.FILE_HEADER_BYTES + 5 * RecordFormat.HEADER_BYTES + "labelfirstsecond".length());
+                onDisk(), RecordFormat.FILE_HEADER_BYTES + 4 * RecordFormat.HEADER_BYTES + "labelfirstsecond".length());
     }
 
     private byte[] onDisk() throws IOException {
@@ -72,7 +73,7 @@ final class RecordFileTest {
     @Test
     void shouldFindDamageAtEachByteThatWasSynced() throws IOException {
         final byte[] intact = written();
-        for (int offset = 0; offset < intact.length - RecordFormat.HEADER_BYTES; offset++) {
+        for (int offset = 0; offset < intact.length; offset++) {
             final byte[] damaged = intact.clone();
             damaged[offset] ^= 1;
 
@@ -84,8 +85,12 @@ final class RecordFileTest {
     @Test
     void shouldCutOffALastRecordThatIsTornAtAnyByte() throws IOException {
         final byte[] intact = written();
-        final int end = intact.length - RecordFormat.HEADER_BYTES;
-        for (int length = end - "second".length() - RecordFormat.HEADER_BYTES + 1; length < end; length++) {
+        final int end = intact.length;
+        final int start = end - "second".length() - RecordFormat.HEADER_BYTES;
+        final RecordFormat format = RecordFormat.decode(Arrays.copyOf(intact, RecordFormat.FILE_HEADER_BYTES))
+                .orElseThrow();
+        ByteBuffer.wrap(intact).put(format.syncedUpTo(start).fileHeader());
+        for (int length = start + 1; length < end; length++) {
             assertThat(read(Arrays.copyOf(intact, length)).condition()).isEqualTo(Condition.TORN);
             assertThat(records).containsExactly("label", "", "first");
         }
@@ -100,7 +105,7 @@ final class RecordFileTest {
     }
 
     @Test
-    void shouldFindDamageFarBeforeTheNextRecord() throws IOException {
+    void shouldMissTheEndOfAFileThatWasCutOffOrZeroed() throws IOException {
         final RecordFile file = file();
         file.replace(List.of(bytes("label")));
         file.append(bytes("long".repeat(200_000)));
@@ -108,7 +113,8 @@ final class RecordFileTest {
         final byte[] content = onDisk();
         assertThat(read(content).condition()).isEqualTo(Condition.INTACT);
 
-        Arrays.fill(content, 49, 600_000, (byte) 0);
+        assertThat(read(Arrays.copyOf(content, 49)).condition()).isEqualTo(Condition.DAMAGED);
+        Arrays.fill(content, 49, content.length, (byte) 0);
 
         assertThat(read(content).condition()).isEqualTo(Condition.DAMAGED);
     }

@@ -216,8 +216,9 @@ final class SimulatedDirectory {
                 content.dirtySectors.clear();
                 throw new IOException("Input/output error");
             }
-            final int firstDirty = content.dirtySectors.nextSetBit(0);
-            content.settledBytes = firstDirty > 0 ? firstDirty * SECTOR_BYTES : content.cached.length;
+            // The first sector is a header, which each append changes.
+            final int firstDirty = content.dirtySectors.nextSetBit(1);
+            content.settledBytes = firstDirty > 1 ? firstDirty * SECTOR_BYTES : content.cached.length;
             content.writeBack(content.cached.length, () -> true);
         }
 
