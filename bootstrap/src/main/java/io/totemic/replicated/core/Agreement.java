@@ -117,14 +117,32 @@ final class Agreement {
     }
 
     private boolean hasAllThatWasConfirmed() {
-        // The cluster may have shrunk since a majority of the larger one stored something.
-        final int all = Math.max(replicas, provenances.get(source()).replicas());
-        final int counting = nodesWhere(
-                        member -> isIntact(member) && provenances.get(member).origin() != Provenance.Origin.REOPENED)
-                .size();
+        // The cluster may have shrunk or grown since the chosen state was in force: both majorities matter.
+        final int reported = provenances.get(source()).replicas();
+        final int then = reported > 0 ? reported : replicas;
+        final int all = Math.max(replicas, then);
+        final Predicate<GroupMember> counts =
+                member -> isIntact(member) && provenances.get(member).origin() != Provenance.Origin.REOPENED;
+        final int counting = nodesWhere(counts).size();
+        if (counting > all / 2 && (all - counting <= then / 2 || nodesOfChosenEpoch(counts) > then / 2)) {
+            return true;
+        }
         final int present = nodesWhere(member -> true).size();
-        return counting > all / 2
-                || (present >= all && present - nodesWhere(this::isIntact).size() <= all / 2);
+        final boolean areOthersNew = members.stream().allMatch(member -> isIntact(member) || !hadState(member));
+        return present >= all
+                && (present - nodesWhere(this::isIntact).size() <= then / 2
+                        || (areOthersNew && nodesOfChosenEpoch(this::isIntact) > then / 2));
+    }
+
+    private int nodesOfChosenEpoch(final Predicate<GroupMember> which) {
+        final long epoch = chosen().epoch();
+        return nodesWhere(which.and(member -> received.get(member).epoch() == epoch))
+                .size();
+    }
+
+    private boolean hadState(final GroupMember member) {
+        final Provenance provenance = provenances.get(member);
+        return provenance.hasServed() || provenance.origin() == Provenance.Origin.DAMAGED;
     }
 
     private boolean isIntact(final GroupMember member) {
@@ -156,10 +174,7 @@ final class Agreement {
     boolean isLost() {
         if (provenances.values().stream().anyMatch(Provenance::isDurable)) {
             // A first start that was interrupted also leaves a state on too few disks.
-            return isEverybody()
-                    && isNewLife()
-                    && provenances.values().stream()
-                            .anyMatch(each -> each.hasServed() || each.origin() == Provenance.Origin.DAMAGED);
+            return isEverybody() && isNewLife() && members.stream().anyMatch(this::hadState);
         }
         final Version chosen = chosen();
         return isEverybody() && received.values().stream().anyMatch(version -> version.isForgottenAfter(chosen));
@@ -167,6 +182,9 @@ final class Agreement {
 
     /** The version of the state in a new life, which begins where this was decided. */
     Version newLifeOf(final Version version, final Position decidedAt) {
+        if (isDurable()) {
+            return version.beyondRing(decidedAt);
+        }
         return canWitness
                 ? version.inNewLife(decidedAt)
                 : version.inNewLife(decidedAt.ringId().seq());

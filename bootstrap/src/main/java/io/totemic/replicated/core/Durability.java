@@ -26,7 +26,6 @@ final class Durability {
     private final Map<NodeId, Long> stored = new TreeMap<>();
 
     private Provenance.Origin origin;
-    private int recoveredReplicas;
     private boolean isRestarted;
     private boolean isOnDisks;
 
@@ -43,7 +42,7 @@ final class Durability {
         hasDisk = recovered != null;
         final Recovered found = hasDisk ? recovered : Recovered.NOTHING;
         origin = found.origin();
-        recoveredReplicas = found.replicas();
+        replicas = found.replicas();
         isRestarted = true;
         isOnDisks = isDurable();
     }
@@ -64,7 +63,7 @@ final class Durability {
     }
 
     Provenance provenance(final boolean hasServed) {
-        return new Provenance(origin, hasDisk, hasServed, isRestarted && isDurable(), recoveredReplicas);
+        return new Provenance(origin, hasDisk, hasServed, isRestarted && isDurable(), replicas);
     }
 
     /** The ring on which the replica has been is followed by another. */
@@ -85,7 +84,6 @@ final class Durability {
             return;
         }
         origin = Provenance.Origin.INTACT;
-        recoveredReplicas = 0;
         begun = version;
         replicas = durableReplicas;
     }

@@ -14,7 +14,7 @@ import java.util.Arrays;
  * @param hasDisk whether the replica is set to store its state
  * @param hasServed whether its node remembers that there was a state for clients
  * @param isRestarted whether the state may still contain what belonged to an earlier replica of this name
- * @param replicas for a state from disk, the number of replicas when it was last in force; otherwise 0
+ * @param replicas for a durable state, the number of replicas when it was last in force; otherwise 0
  */
 public record Provenance(Origin origin, boolean hasDisk, boolean hasServed, boolean isRestarted, int replicas) {
 

@@ -541,7 +541,9 @@ public final class Replica {
         version = begun.after(agreement.round().opener(), agreement.round().number());
         out.add(new ReplicaEffect.Retain(version, agreement.stayed(), agreement.durableReplicas()));
         durability.onInForce(version, agreement.durableReplicas());
-        if (settings.newLife() != NewLife.WHEN_QUORATE && !durability.isDurable()) {
+        if (durability.isDurable()) {
+            witnesses.insistOn(configuration.verdict());
+        } else if (settings.newLife() != NewLife.WHEN_QUORATE) {
             out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
         }
         held.drain((sender, entry) -> apply(sender, entry, out));

@@ -96,6 +96,12 @@ public record Version(long life, long epoch, long index, long lineage) implement
         return new Version(ringSeq, ringSeq, Math.max(index, first), lineage);
     }
 
+    /** Like {@link #inNewLife(Position)}, and beyond all that an absent replica may have stored on this ring. */
+    Version beyondRing(final Position position) {
+        final Version first = UNKNOWN.inNewLife(position);
+        return new Version(first.life, first.epoch, index + first.index, lineage);
+    }
+
     /** The version after one more entry, to which {@code sender} has given the number {@code request}. */
     Version after(final GroupMember sender, final long request) {
         long digest = mix(lineage ^ epoch);

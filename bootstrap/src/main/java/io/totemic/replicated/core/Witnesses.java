@@ -21,11 +21,17 @@ final class Witnesses {
 
     private NodeSet nodes = NodeSet.EMPTY;
     private RingId ringId;
+    private int leastVotes;
 
     /** The state is in force on this ring, so all its nodes can testify. */
     void onInForce(final GroupConfiguration configuration) {
         nodes = configuration.nodes();
         ringId = configuration.ringId();
+    }
+
+    /** A minority of these expected votes is never enough, even if an operator lowers them to give it quorum. */
+    void insistOn(final QuorumVerdict verdict) {
+        leastVotes = verdict.expectedVotes();
     }
 
     /** Another state is in force on the ring of this replica. */
@@ -50,6 +56,6 @@ final class Witnesses {
 
     /** Whether no other state can have been in force meanwhile. */
     boolean areEnough(final QuorumVerdict verdict) {
-        return nodes.size() > verdict.expectedVotes() / 2;
+        return nodes.size() > Math.max(verdict.expectedVotes(), leastVotes) / 2;
     }
 }

@@ -212,6 +212,47 @@ final class DurableMapTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldNotDoSoEitherIfTheMinorityHasKeptRunning(final SimulatedCluster simulated) {
+        open(simulated, DURABLE);
+        cluster.partition(SimulatedCluster.nodes(1, 2)).runFor(A_WHILE);
+        await(on(1).put("a", 1));
+        cluster.crash(1, 2);
+
+        await(cluster.totemic(3).quorum().setExpectedVotes(1));
+        cluster.runFor(SOON);
+
+        assertThat(whyNotReady(3)).contains("Replicas.begin");
+    }
+
+    @SimulatedTest(nodes = 5, seeds = 1)
+    void shouldWaitForTheSmallerMajorityThatHasConfirmedWithFewerExpectedVotes(final SimulatedCluster simulated) {
+        open(simulated, DURABLE);
+        cluster.kill(4, 5).awaitOneRing().runFor(SOON);
+        await(cluster.totemic(1).quorum().setExpectedVotes(3));
+        cluster.runFor(SOON);
+        writeWithoutNode3AndCrash();
+
+        start(3, 4, 5);
+        assertThat(on(3).local().isServing()).isFalse();
+
+        start(2);
+        assertThat(keysOn(5)).containsOnly("a", "b");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldGrowFromOneNodeToThree(final SimulatedCluster simulated) {
+        cluster = simulated;
+        maps = cluster.spawnOnEach("map", node -> ReplicatedMap.create(node, "numbers", DURABLE));
+        start(1);
+        await(cluster.totemic(1).quorum().setExpectedVotes(1));
+        await(on(1).put("a", 1));
+
+        start(2, 3);
+
+        assertThat(keysOn(3)).containsOnly("a");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
     void shouldContinueWithOneFailingDiskAndWaitWithTwo(final SimulatedCluster simulated) {
         open(simulated, DURABLE);
         cluster.failDurableWrites(1);
