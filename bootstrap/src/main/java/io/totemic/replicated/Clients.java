@@ -21,7 +21,10 @@ final class Clients<S, R> {
     /** About the memory that a waiting step needs beside its command. */
     private static final int STEP_BYTES = 128;
 
-    /** A state, and the request of this replica that is answered with it, or 0. */
+    /** Beyond so many waiting steps, only one in so many keeps its state: a machine may copy it for each command. */
+    private static final int STEPS_WITH_STATE = 256;
+
+    /** A state or null, and the request of this replica that is answered there, or 0. */
     private record Step<S, R>(S state, Place place, long request, R result, int bytes) {}
 
     private final Map<Long, ActorRef<Answer<R>>> executing = new HashMap<>();
@@ -71,10 +74,21 @@ final class Clients<S, R> {
     void onApplied(final S next, final Place at, final long request, final R result, final int commandBytes) {
         final Step<S, R> step = new Step<>(next, at, request, result, STEP_BYTES + commandBytes);
         if (isDurable) {
+            thinOut();
             unconfirmed.addLast(step);
             unconfirmedBytes += step.bytes;
         } else {
             show(step);
+        }
+    }
+
+    private void thinOut() {
+        final Step<S, R> last = unconfirmed.peekLast();
+        if (unconfirmed.size() > STEPS_WITH_STATE
+                && last.place.index() % STEPS_WITH_STATE != 0
+                && !reading.containsKey(last.request)) {
+            unconfirmed.removeLast();
+            unconfirmed.addLast(new Step<>(null, last.place, last.request, last.result, last.bytes));
         }
     }
 
@@ -88,8 +102,18 @@ final class Clients<S, R> {
         }
     }
 
+    /** Shows the last state that is kept at or before this index, and answers up to there. */
     void confirm(final long index) {
-        while (!unconfirmed.isEmpty() && unconfirmed.getFirst().place.index() <= index) {
+        int confirmed = 0;
+        int shown = 0;
+        for (final Step<S, R> step : unconfirmed) {
+            if (step.place.index() > index) {
+                break;
+            }
+            confirmed++;
+            shown = step.state == null ? shown : confirmed;
+        }
+        for (; shown > 0; shown--) {
             final Step<S, R> step = unconfirmed.removeFirst();
             unconfirmedBytes -= step.bytes;
             show(step);
