@@ -89,6 +89,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private S state;
     private byte[] snapshotTaken;
     private boolean hasChanged;
+    private boolean isMember;
 
     ReplicaActor(
             final ActorContext<Command<S, C, R>> context,
@@ -135,7 +136,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
                 .onSignal(PostStop.class, signal -> onEnd())
-                .onSignal(PreRestart.class, signal -> onEnd())
+                .onSignal(PreRestart.class, signal -> {
+                    // The actor lives on, so nobody else would end this member, and each round would wait for it.
+                    group.leave();
+                    return onEnd();
+                })
                 .build();
     }
 
@@ -268,6 +273,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private void onTold(final MemberEvent event) {
+        isMember |= event instanceof MemberEvent.ConfigurationChanged first
+                && first.members().contains(group.self());
+        if (!isMember) {
+            // For the member that this actor was before a supervisor restarted it.
+            return;
+        }
         if (event instanceof MemberEvent.FlowControl) {
             core.onFlowControl(effects);
             return;

@@ -171,7 +171,7 @@ public final class ReplicatedStateMachine {
      * @param place the place of the last of these commands
      * @param role what the replica can do; the state is in force only while this is {@link Role#SERVING}
      * @param ring the last ring that the replica was notified of; null before the first
-     * @param self the replica as a member of its group
+     * @param self the replica as a member of its group; null if it could not join
      */
     public record View<S>(S state, Place place, Role role, RingId ring, GroupMember self) {
         /** Whether the state is in force. */

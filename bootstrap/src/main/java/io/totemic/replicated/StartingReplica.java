@@ -15,9 +15,12 @@ import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.storage.RecordFiles;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
@@ -137,9 +140,11 @@ final class StartingReplica<S, C, R> {
         }
         if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
-        } else if (message instanceof FileWritten<S, C, R>) {
+        } else if (message instanceof FileWritten<S, C, R> || message instanceof Sent<S, C, R>) {
             // Begun before a supervisor restarted this actor.
             return Behaviors.same();
+        } else if (message instanceof ReadLocal<S, C, R> read && isRefusing()) {
+            read.replyTo().tell(new View<>(machine.initialState(), Place.NONE, Role.SUSPENDED, null, null));
         } else if (message instanceof Execute<S, C, R> execute && isRefusing()) {
             execute.replyTo().tell(refusal());
         } else if (message instanceof ReadOrdered<S, C, R> read && isRefusing()) {
