@@ -76,7 +76,8 @@ final class LogReplay<S, C> {
                 REPLICA.info(
                         "{}: the last write to {} was interrupted, and is cut off: {}", group, file, found.detail());
             }
-            REPLICA.info("{}: read a snapshot of {} bytes and {} entries from {}", group, snapshotBytes, entries, file);
+            REPLICA.info(
+                    "{}: read {}: a snapshot of {} bytes, and {} later steps", group, file, snapshotBytes, entries);
             origin = isFirst ? Provenance.Origin.INTACT : Provenance.Origin.REOPENED;
         }
         return new Loaded<>(state, new Recovered(version, origin, replicas), file.toString());

@@ -51,6 +51,7 @@ final class Reasons {
                         ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
                         : "the replicas are agreeing on the most recent state, or it is being transferred";
             case FORGOTTEN -> of(core.shortage());
+            case BETWEEN_RINGS -> "ring " + core.ring() + " has ended";
             case SUSPENDED -> {
                 if (!core.hasProvider()) {
                     yield NO_PROVIDER;

@@ -317,7 +317,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             case SERVING -> Role.SERVING;
             case CATCHING_UP -> Role.CATCHING_UP;
             case FORGOTTEN -> Role.FORGOTTEN;
-            case SUSPENDED -> Role.SUSPENDED;
+            case BETWEEN_RINGS, SUSPENDED -> Role.SUSPENDED;
         };
     }
 
@@ -476,7 +476,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 REPLICA.warn("{}: refusing commands, {}", group.name(), reason);
                 resources.replicas().missing();
             }
-            case SUSPENDED -> REPLICA.info("{}: suspended, {}", group.name(), reason);
+            case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group.name(), reason);
         }
     }
 

@@ -582,7 +582,7 @@ public final class Replica {
 
     private Standing standingNow() {
         if (isTransitional || phase == Phase.IDLE) {
-            return Standing.SUSPENDED;
+            return phase == Phase.IDLE ? Standing.SUSPENDED : Standing.BETWEEN_RINGS;
         }
         if (phase == Phase.NOT_ENOUGH) {
             return Standing.FORGOTTEN;

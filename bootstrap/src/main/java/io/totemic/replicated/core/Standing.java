@@ -12,6 +12,8 @@ public enum Standing {
     CATCHING_UP,
     /** There is quorum, but the replicas that are present may not have the most recent state. */
     FORGOTTEN,
-    /** There is no quorum, or the ring has ended and the next one has not begun. */
+    /** The ring has ended, and the next one has not begun. */
+    BETWEEN_RINGS,
+    /** There is no quorum. */
     SUSPENDED
 }

@@ -297,6 +297,17 @@ final class ReplicaTest {
     }
 
     @Test
+    void shouldTellTheEndOfARingFromTheLossOfQuorum() {
+        begin();
+
+        group.transitional(1);
+        assertThat(group.on(1).core.standing()).isEqualTo(Standing.BETWEEN_RINGS);
+
+        group.ring(1);
+        assertThat(group.on(1).core.standing()).isEqualTo(Standing.SUSPENDED);
+    }
+
+    @Test
     void shouldRefuseWithoutAQuorumProvider() {
         group.hasProvider = false;
         begin();
