@@ -41,7 +41,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
- * The replicated map as its clients see it, in the hard cases one by one. {@link SharedMapHistoryTest} has them all at once.
+ * The replicated map as its clients see it, in the hard cases one by one. {@link SharedMapHistoryTest} has them all at
+ * once.
  */
 final class ReplicatedMapTest {
 
