@@ -98,12 +98,15 @@ final class DurableFaults {
         }
     }
 
-    /** The same within one ring. */
+    /** The same within one ring, where those return first that have stored least. */
     private void restartReplicas() {
         history.count("restarts of all replicas");
+        final List<Integer> behind = some(majority());
+        behind.forEach(cluster::failDurableWrites);
+        cluster.runFor(Duration.ofMillis(random.nextInt(INTERVAL_MAX_MS)));
         tell(some(cluster.all().size()), DurableClient.Order.STOP_REPLICA);
         cluster.heal();
-        tell(some(majority()), DurableClient.Order.START_REPLICA);
+        tell(behind, DurableClient.Order.START_REPLICA);
     }
 
     private void startAll() {

@@ -23,7 +23,7 @@ import java.time.Duration;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** A supervisor restarts a replica whose state machine has failed on one node. */
+/** Replicas are restarted while their nodes keep running. */
 final class RestartedReplicaTest {
 
     private boolean hasFailed;
@@ -55,6 +55,25 @@ final class RestartedReplicaTest {
         assertThat(hasFailed).isTrue();
         assertThat(((Done<?>) answers.await(1, Duration.ofSeconds(5)).get(0)).result())
                 .isEqualTo(20L);
+    }
+
+    /** Otherwise the longer log of node 1 would replace what the other two have answered on the same ring. */
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldWaitForAReplicaThatMayHaveStoredMoreOnThisRing(final SimulatedCluster cluster) {
+        final DurableHistory history = new DurableHistory(cluster);
+        final PerNode<DurableClient.Order> clients =
+                cluster.spawnOnEach("client", node -> DurableClient.create(node, history));
+        final Duration second = Duration.ofSeconds(1);
+        cluster.start().awaitOneRing().runFor(second);
+        cluster.failDurableWrites(2).failDurableWrites(3).runFor(second);
+        cluster.all().forEach(node -> clients.tell(node.value(), DurableClient.Order.STOP_REPLICA));
+        cluster.runFor(second).heal();
+
+        clients.tell(2, DurableClient.Order.START_REPLICA).tell(3, DurableClient.Order.START_REPLICA);
+        assertThat(cluster.runFor(second).totemic(2).replicas().areServing()).isFalse();
+
+        clients.tell(1, DurableClient.Order.START_REPLICA);
+        assertThat(cluster.runFor(second).totemic(2).replicas().areServing()).isTrue();
     }
 
     private final class Sum implements StateMachine<Long, Long, Long> {
