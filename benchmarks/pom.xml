@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-system-tests</artifactId></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId></dependency>
+    <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
   </dependencies>
 
@@ -43,7 +44,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeArtifactIds>totemic-system-tests,HdrHistogram,jgroups,jmh-core,jopt-simple,commons-math3</includeArtifactIds>
+              <includeArtifactIds>totemic-system-tests,HdrHistogram,jgroups,jgroups-raft,jmh-core,jopt-simple,commons-math3</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

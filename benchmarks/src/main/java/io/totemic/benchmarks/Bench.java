@@ -4,6 +4,9 @@
  */
 package io.totemic.benchmarks;
 
+import io.totemic.benchmarks.maps.RaftMapCommand;
+import io.totemic.benchmarks.maps.TotemicMapCommand;
+import io.totemic.benchmarks.maps.CompareMapsCommand;
 import io.totemic.benchmarks.compare.CompareCommand;
 import io.totemic.benchmarks.compare.LatencyCommand;
 import io.totemic.benchmarks.compare.member.JGroupsMemberCommand;
@@ -25,6 +28,7 @@ public final class Bench {
         final CommandLine commands = SystemTests.commandLine();
         List.of(
                         new CompareCommand(),
+new CompareMapsCommand(),
                         new FailoverCommand(),
                         new FootprintCommand(),
                         new FormationCommand(),
@@ -37,7 +41,9 @@ public final class Bench {
                         new ScaleCommand(),
                         new ThroughputCommand(),
                         new VqsimCommand(),
-                        new TotemicMemberCommand(),
+                        new TotemicMapCommand(),
+new RaftMapCommand(),
+new TotemicMemberCommand(),
                         new JGroupsMemberCommand())
                 .forEach(commands::addSubcommand);
         System.exit(SystemTests.execute(commands, arguments));

@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.Totemic;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Starts the nodes of a cluster of three on the loopback interface: in the clear, and else with the defaults. */
+public final class LoopbackNodes {
+
+    private static final String CLUSTER = """
+            totemic.cluster {
+              totem { cluster_name = bench, secauth = off }
+              nodelist { node = [
+                { nodeid = 1, ring0_addr = "127.0.0.1" }
+                { nodeid = 2, ring0_addr = "127.0.0.2" }
+                { nodeid = 3, ring0_addr = "127.0.0.3" }
+              ] }
+            }
+            # All nodes stop in the end, and the last ones would wait for nothing.
+            totemic.replicas.hand-over = 1 s
+            pekko { loglevel = WARNING, jvm-shutdown-hooks = off }
+            """;
+
+    private LoopbackNodes() {}
+
+    /** An actor system whose node has started. */
+    public static ActorSystem<Void> start(final int node, final int port, final Path stateDirectory) {
+        final Config own = ConfigFactory.parseMap(Map.of(
+                "totemic.node-id", node,
+                "totemic.cluster.system.state_dir", stateDirectory.toString(),
+                "totemic.cluster.totem.interface", List.of(Map.of("linknumber", 0, "mcastport", port))));
+        final ActorSystem<Void> system = ActorSystem.create(
+                Behaviors.empty(),
+                "bench",
+                own.withFallback(ConfigFactory.parseString(CLUSTER)).withFallback(ConfigFactory.load()));
+        Totemic.get(system).start().toCompletableFuture().join();
+        return system;
+    }
+
+    /** Leaves the cluster, and waits until the system has ended. */
+    public static void stop(final ActorSystem<?> system) {
+        system.terminate();
+        system.getWhenTerminated().toCompletableFuture().copy().orTimeout(1, TimeUnit.MINUTES).join();
+    }
+}

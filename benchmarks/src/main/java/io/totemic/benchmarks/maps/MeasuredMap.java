@@ -1,0 +1,22 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.maps;
+
+import java.util.concurrent.CompletionStage;
+
+/** What the clients on a node use of a replicated map. Safe from any thread. */
+interface MeasuredMap {
+
+    /** Completes when the write can no longer be lost. */
+    CompletionStage<?> put(String key, byte[] value);
+
+    /** The fastest read that the system calls linearizable. Completes with no bytes if there is no entry. */
+    CompletionStage<byte[]> get(String key);
+
+    /** A read that has a place in the order of the writes. */
+    default CompletionStage<byte[]> getOrdered(final String key) {
+        return get(key);
+    }
+}

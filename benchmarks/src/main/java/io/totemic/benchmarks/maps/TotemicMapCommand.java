@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.maps;
+
+import io.totemic.systemtests.harness.Child;
+import io.totemic.Totemic;
+import io.totemic.benchmarks.LoopbackNodes;
+import io.totemic.map.Entry;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** An application with a {@link ReplicatedMap}, opened as the guide shows it. */
+@Command(name = "compare-maps-totemic", hidden = true, description = "A child of compare-maps.")
+public final class TotemicMapCommand implements Callable<Integer> {
+
+    @Mixin
+    private MemberOptions options;
+
+    @Override
+    public Integer call() throws Exception {
+        final ActorSystem<Void> system = LoopbackNodes.start(options.node, options.port, options.stateDirectory());
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> LoopbackNodes.stop(system), "leave"));
+        Child.report("STARTED");
+        final MapSettings<String, byte[]> settings = MapSettings.of(String.class, byte[].class);
+        final ReplicatedMap<String, byte[]> map = ReplicatedMap.open(Totemic.get(system), "measured", settings);
+        map.read().toCompletableFuture().join();
+        final MeasuredMap measured = new MeasuredMap() {
+            @Override
+            public CompletionStage<?> put(final String key, final byte[] value) {
+                return map.put(key, value);
+            }
+
+            @Override
+            public CompletionStage<byte[]> get(final String key) {
+                return map.get(key).thenApply(entry -> entry.map(Entry::value).orElseGet(() -> new byte[0]));
+            }
+        };
+        // A ring has no leader. Its representative gets the clients that the leader of Raft gets.
+        new MapClients(measured, options.registers()).obey(() -> options.node == 1);
+        return 0;
+    }
+}

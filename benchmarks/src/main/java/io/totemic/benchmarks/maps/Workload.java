@@ -1,0 +1,16 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.maps;
+
+
+/** What the clients call. */
+enum Workload {
+    WRITE,
+    READ,
+    /** Reads that go through the log of Raft. Those of Totemic are always ordered. */
+    ORDERED_READ,
+    /** Writes and reads in turn. A stale read would show here. */
+    MIXED
+}
