@@ -20,7 +20,7 @@ VARIABLES
     token,      \* [hop, seq, aru, aruAddress, requests], as last sent
     older,      \* the previous token, for the fault that accepts it again
     lastHop,    \* hop of the last token that each node accepted
-    lastAru,    \* aru of that token
+    lastAru,    \* aru with which it passed that token on
     safeUpTo,   \* all members have the frames up to this seq, as far as this node knows
     freed,      \* highest seq freed
     has,        \* frames that each node has received or sent, including freed ones
@@ -108,7 +108,7 @@ Visit(n, arrived) ==
           /\ delivered' = [m \in Nodes |->
                               IF mode[m] = "ring" THEN InOrder(has'[m], delivered[m], safeUpTo'[m]) ELSE delivered[m]]
     /\ lastHop' = [lastHop EXCEPT ![n] = arrived.hop + 1]
-    /\ lastAru' = [lastAru EXCEPT ![n] = arrived.aru]
+    /\ lastAru' = [lastAru EXCEPT ![n] = token'.aru]
     /\ UNCHANGED <<mode, obliged, attempts, outcome>>
 
 TakeToken(n) == Visit(n, token) \/ (Fault = "accept a repeated token" /\ Visit(n, older))

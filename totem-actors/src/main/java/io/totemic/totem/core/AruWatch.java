@@ -47,13 +47,17 @@ final class AruWatch {
                 && aruAddress == settings.self().value();
     }
 
+    /** Whether this node has lowered the aru of the token, or none has. */
+    static boolean mayRaise(final OrfToken token, final int self) {
+        return token.aruAddress() == self || token.aruAddress() == 0;
+    }
+
     /**
      * The aru rule: any node may lower the aru; only the node that lowered it may raise it, or any node if none did.
      */
     static void write(
             final OrfToken.Draft draft, final OrfToken token, final int self, final int myAru, final int seq) {
-        final boolean isMine = token.aruAddress() == self || token.aruAddress() == 0;
-        if (isMine || myAru - token.aru() < 0) {
+        if (mayRaise(token, self) || myAru - token.aru() < 0) {
             draft.aru(myAru, myAru == seq ? 0 : self);
         }
     }

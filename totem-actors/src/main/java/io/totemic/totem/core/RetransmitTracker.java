@@ -151,6 +151,7 @@ public final class RetransmitTracker {
                 continue;
             }
             Invariants.check(frames.queue.put(frame), "own frame %s was there already", frame);
+            frames.noteOwn(frame.seq());
             noteStored(frame, out);
         }
         if (frames == installed) {

@@ -45,6 +45,18 @@ final class RingFrames {
     /** All members have acknowledged every frame up to this seq. */
     private int safeUpTo;
 
+    /** The aru with which the last token leaves this node. */
+    private int passedAru;
+
+    /** Whether this node may raise the aru of the last token, and so does over the frames that it numbers. */
+    private boolean isAruOwn;
+
+    /**
+     * Safe frames are delivered up to this seq. At a node that has raised the aru it is a rotation ahead of
+     * {@link #safeUpTo}, which decides what is freed: flow control counts on all members freeing at about one time.
+     */
+    private int deliverableUpTo;
+
     // In RECOVERY: consecutive visits with a clear retransmit flag, and the highest seq on the token at the second one.
     private int flagClearVisits;
     private int recoveredSeq;
@@ -66,6 +78,8 @@ final class RingFrames {
         requests = new RetransmitRequests(settings.loss().missCountConst());
         delivered = settings.initialSeq();
         safeUpTo = settings.initialSeq();
+        deliverableUpTo = settings.initialSeq();
+        passedAru = settings.initialSeq();
         lastTokenAru = settings.initialSeq();
         lastTokenHighSeq = settings.initialSeq();
         lastTokenSeq = settings.initialSeq() + SequenceNumbers.BEFORE_FIRST;
@@ -80,6 +94,7 @@ final class RingFrames {
         final int covered = SequenceNumbers.earlier(token.aru(), lastTokenAru);
         safeUpTo = SequenceNumbers.later(safeUpTo, SequenceNumbers.earlier(covered, queue.aru()));
         lastTokenAru = token.aru();
+        noteRotation(token);
         if (isOperational) {
             queue.releaseUpTo(SequenceNumbers.earlier(safeUpTo, delivered));
         } else {
@@ -88,6 +103,25 @@ final class RingFrames {
             if (flagClearVisits == 2) {
                 recoveredSeq = token.seq();
             }
+        }
+    }
+
+    /**
+     * All members have the frames that the aru covered when the token left this node, and still covers on its return: a
+     * member without one would have lowered it, and nobody else may raise it again.
+     */
+    private void noteRotation(final OrfToken token) {
+        final int own = SequenceNumbers.earlier(token.aru(), queue.aru());
+        deliverableUpTo = SequenceNumbers.later(deliverableUpTo, safeUpTo);
+        deliverableUpTo = SequenceNumbers.later(deliverableUpTo, SequenceNumbers.earlier(passedAru, own));
+        isAruOwn = AruWatch.mayRaise(token, self.value());
+        passedAru = isAruOwn ? queue.aru() : own;
+    }
+
+    /** This node has numbered a frame. It counts only if that was on the last token, and not on one before. */
+    void noteOwn(final int seq) {
+        if (isAruOwn && seq == passedAru + 1 && SequenceNumbers.isAfter(seq, lastTokenHighSeq)) {
+            passedAru = seq;
         }
     }
 
@@ -104,7 +138,7 @@ final class RingFrames {
      * members. Skips frames of RECOVERY, which are not messages of this ring.
      */
     List<RegularMessage> takeDeliverable() {
-        return takeUpTo(safeUpTo);
+        return takeUpTo(deliverableUpTo);
     }
 
     /**

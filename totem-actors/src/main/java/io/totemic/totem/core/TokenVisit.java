@@ -86,7 +86,7 @@ final class TokenVisit {
 
         final boolean hasFailedToReceive =
                 ring.aruWatch.hasFailedToReceive(token.aru(), next.aru(), next.aruAddress(), nowNs);
-        final int ahead = hasFailedToReceive ? originated.size() : framesBeforeToken(originated.size());
+        final int ahead = hasFailedToReceive ? originated.size() : framesBeforeToken(originated);
         multicast(originated, 0, ahead);
         if (!hasFailedToReceive) {
             if (keptNs > 0) {
@@ -134,9 +134,13 @@ final class TokenVisit {
 
     /**
      * Frames to send before the token. The rest follows it, so that the next member can start while this one still
-     * sends.
+     * sends. A single safe frame goes first: behind the token it would be acknowledged a rotation later.
      */
-    private int framesBeforeToken(final int frames) {
+    private int framesBeforeToken(final List<RegularMessage> originated) {
+        final int frames = originated.size();
+        if (frames == 1 && originated.get(0).isSafe()) {
+            return frames;
+        }
         return ring.isInstalled() ? Math.max(0, frames - settings.flow().acceleratedWindow()) : frames;
     }
 

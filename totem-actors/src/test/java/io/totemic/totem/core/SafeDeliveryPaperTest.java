@@ -32,6 +32,39 @@ class SafeDeliveryPaperTest {
         assertThat(two.visit(two.token(1, 1))).containsExactly("token", "deliver 1");
     }
 
+    /** The first of the two arus is the one that the sender has written itself. */
+    @Test
+    void shouldDeliverAnOwnSafeMessageAfterOneRotation() {
+        final TrackerDriver two = TrackerDriver.installed();
+        two.visit(two.token(0, 0));
+
+        assertThat(two.originate(safe(OLD, 2, 1))).containsExactly("held 1");
+        assertThat(two.visit(two.token(1, 1))).containsExactly("token", "deliver 1");
+    }
+
+    /** Node 3 raises the aru as it likes. Whoever came before it could not say that it lacks the second frame. */
+    @Test
+    void shouldWaitWithAnOwnSafeMessageIfAnotherMemberKeptTheAruLow() {
+        final TrackerDriver two = TrackerDriver.installed();
+        two.receive(1);
+        two.visit(two.token(1, 0));
+        two.originate(safe(OLD, 2, 2));
+
+        assertThat(two.visit(two.token(2, 2))).containsExactly("token");
+        assertThat(two.visit(two.token(2, 2))).containsExactly("token", "deliver 2");
+    }
+
+    @Test
+    void shouldWaitWithAnOwnSafeMessageThatAMemberLacks() {
+        final TrackerDriver two = TrackerDriver.installed();
+        two.visit(two.token(0, 0));
+        two.originate(safe(OLD, 2, 1));
+
+        assertThat(two.visit(two.token(1, 0))).containsExactly("token");
+        assertThat(two.visit(two.token(1, 1))).containsExactly("token");
+        assertThat(two.visit(two.token(1, 1))).containsExactly("token", "deliver 1");
+    }
+
     @Test
     void shouldNotTakeAnAruForHeldThatFellAgain() {
         final TrackerDriver two = TrackerDriver.installed();
