@@ -123,7 +123,7 @@ final class MapClients {
             final boolean isWrite = workload == Workload.WRITE || (workload == Workload.MIXED && calls % 2 == 0);
             final int key = key(isWrite);
             final long certain = registers.certain(key);
-            return (isWrite ? write(key) : read(key)).thenAccept(value -> {
+            return (isWrite ? write(key) : map.get(NAMES.get(key))).thenAccept(value -> {
                 synchronized (latencies) {
                     Histograms.record(latencies, System.nanoTime() - calledNs);
                 }
@@ -142,10 +142,6 @@ final class MapClients {
         private CompletionStage<byte[]> write(final int key) {
             final byte[] value = registers.offer(key);
             return map.put(NAMES.get(key), value).thenApply(written -> value);
-        }
-
-        private CompletionStage<byte[]> read(final int key) {
-            return workload == Workload.ORDERED_READ ? map.getOrdered(NAMES.get(key)) : map.get(NAMES.get(key));
         }
     }
 }

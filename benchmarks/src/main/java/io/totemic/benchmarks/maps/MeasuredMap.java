@@ -12,11 +12,6 @@ interface MeasuredMap {
     /** Completes when the write can no longer be lost. */
     CompletionStage<?> put(String key, byte[] value);
 
-    /** The fastest read that the system calls linearizable. Completes with no bytes if there is no entry. */
+    /** A linearizable read. Completes with no bytes if there is no entry. */
     CompletionStage<byte[]> get(String key);
-
-    /** A read that has a place in the order of the writes. */
-    default CompletionStage<byte[]> getOrdered(final String key) {
-        return get(key);
-    }
 }

@@ -34,20 +34,16 @@ final class RaftMap implements MeasuredMap, StateMachine {
 
     @Override
     public CompletionStage<?> put(final String key, final byte[] value) {
-        return call(key, value, true);
+        return call(key, value);
     }
 
+    /** Through the log: the leader answers {@code getAsync} before a follower has confirmed that it still leads. */
     @Override
     public CompletionStage<byte[]> get(final String key) {
-        return call(key, NOTHING, false);
+        return call(key, NOTHING);
     }
 
-    @Override
-    public CompletionStage<byte[]> getOrdered(final String key) {
-        return call(key, NOTHING, true);
-    }
-
-    private CompletionStage<byte[]> call(final String key, final byte[] value, final boolean isLogged) {
+    private CompletionStage<byte[]> call(final String key, final byte[] value) {
         final byte[] name = key.getBytes(StandardCharsets.UTF_8);
         final byte[] command = ByteBuffer.allocate(1 + name.length + value.length)
                 .put((byte) name.length)
@@ -55,7 +51,7 @@ final class RaftMap implements MeasuredMap, StateMachine {
                 .put(value)
                 .array();
         try {
-            return (isLogged ? raft.setAsync(command, 0, command.length) : raft.getAsync(command, 0, command.length))
+            return raft.setAsync(command, 0, command.length)
                     .thenApply(result -> result == null ? NOTHING : result);
         } catch (final Exception refused) {
             return CompletableFuture.failedFuture(refused);

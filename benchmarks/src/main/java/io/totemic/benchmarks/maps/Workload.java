@@ -9,8 +9,6 @@ package io.totemic.benchmarks.maps;
 enum Workload {
     WRITE,
     READ,
-    /** Reads that go through the log of Raft. Those of Totemic are always ordered. */
-    ORDERED_READ,
     /** Writes and reads in turn. A stale read would show here. */
     MIXED
 }
