@@ -4,13 +4,13 @@
  */
 package io.totemic.benchmarks;
 
-import io.totemic.benchmarks.maps.RaftMapCommand;
-import io.totemic.benchmarks.maps.TotemicMapCommand;
-import io.totemic.benchmarks.maps.CompareMapsCommand;
 import io.totemic.benchmarks.compare.CompareCommand;
 import io.totemic.benchmarks.compare.LatencyCommand;
 import io.totemic.benchmarks.compare.member.JGroupsMemberCommand;
 import io.totemic.benchmarks.compare.member.TotemicMemberCommand;
+import io.totemic.benchmarks.maps.CompareMapsCommand;
+import io.totemic.benchmarks.maps.RaftMapCommand;
+import io.totemic.benchmarks.maps.TotemicMapCommand;
 import io.totemic.benchmarks.micro.CipherCommand;
 import io.totemic.benchmarks.micro.MicroCommand;
 import io.totemic.benchmarks.vqsim.VqsimCommand;
@@ -28,7 +28,7 @@ public final class Bench {
         final CommandLine commands = SystemTests.commandLine();
         List.of(
                         new CompareCommand(),
-new CompareMapsCommand(),
+                        new CompareMapsCommand(),
                         new FailoverCommand(),
                         new FootprintCommand(),
                         new FormationCommand(),
@@ -42,8 +42,8 @@ new CompareMapsCommand(),
                         new ThroughputCommand(),
                         new VqsimCommand(),
                         new TotemicMapCommand(),
-new RaftMapCommand(),
-new TotemicMemberCommand(),
+                        new RaftMapCommand(),
+                        new TotemicMemberCommand(),
                         new JGroupsMemberCommand())
                 .forEach(commands::addSubcommand);
         System.exit(SystemTests.execute(commands, arguments));

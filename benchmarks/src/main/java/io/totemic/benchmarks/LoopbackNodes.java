@@ -4,6 +4,8 @@
  */
 package io.totemic.benchmarks;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.LoggerFactory;
 
 /** Starts the nodes of a cluster of three on the loopback interface: in the clear, and else with the defaults. */
 public final class LoopbackNodes {
@@ -35,6 +38,8 @@ public final class LoopbackNodes {
 
     /** An actor system whose node has started. */
     public static ActorSystem<Void> start(final int node, final int port, final Path stateDirectory) {
+        // Without a configuration, logback would write a line for each lock.
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.ERROR);
         final Config own = ConfigFactory.parseMap(Map.of(
                 "totemic.node-id", node,
                 "totemic.cluster.system.state_dir", stateDirectory.toString(),
@@ -50,6 +55,10 @@ public final class LoopbackNodes {
     /** Leaves the cluster, and waits until the system has ended. */
     public static void stop(final ActorSystem<?> system) {
         system.terminate();
-        system.getWhenTerminated().toCompletableFuture().copy().orTimeout(1, TimeUnit.MINUTES).join();
+        system.getWhenTerminated()
+                .toCompletableFuture()
+                .copy()
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
     }
 }

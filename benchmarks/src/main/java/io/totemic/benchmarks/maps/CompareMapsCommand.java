@@ -29,29 +29,60 @@ public final class CompareMapsCommand extends Scenario {
     /** Each load comes so often in the warm-up, since code is compiled again when another load takes a new path. */
     private static final int WARM_UP_ROUNDS = 3;
 
-    @Option(names = "--systems", split = ",", defaultValue = "totemic,raft", description = "By default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--systems",
+            split = ",",
+            defaultValue = "totemic,raft",
+            description = "By default ${DEFAULT-VALUE}.")
     private List<String> systems;
 
-    @Option(names = "--workloads", split = ",", defaultValue = "WRITE,READ,MIXED", description = "Of ${COMPLETION-CANDIDATES}; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--workloads",
+            split = ",",
+            defaultValue = "WRITE,READ,MIXED",
+            description = "Of ${COMPLETION-CANDIDATES}; by default ${DEFAULT-VALUE}.")
     private List<Workload> workloads;
 
-    @Option(names = "--placements", split = ",", defaultValue = "SPREAD,LEADER", description = "Where the clients are; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--placements",
+            split = ",",
+            defaultValue = "SPREAD,LEADER",
+            description = "Where the clients are; by default ${DEFAULT-VALUE}.")
     private List<Load.Placement> placements;
 
-    @Option(names = "--clients", split = ",", defaultValue = "1,4,16,64", description = "Clients on all nodes together; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--clients",
+            split = ",",
+            defaultValue = "1,4,16,64",
+            description = "Clients on all nodes together; by default ${DEFAULT-VALUE}.")
     private List<Integer> clients;
 
-    @Option(names = "--seconds", defaultValue = "0.6", description = "How long each is measured; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seconds",
+            defaultValue = "0.6",
+            description = "How long each is measured; by default ${DEFAULT-VALUE}.")
     private double seconds;
 
-    @Option(names = "--warm-up", defaultValue = "40", description = "Seconds of load on each system before; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--warm-up",
+            defaultValue = "40",
+            description = "Seconds of load on each system before; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "How often each is measured; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            description = "How often each is measured; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
-    @Option(names = "--port", defaultValue = "5605", description = "UDP and TCP port of all nodes; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--port",
+            defaultValue = "5605",
+            description = "UDP and TCP port of all nodes; by default ${DEFAULT-VALUE}.")
     private int port;
+
+    @Option(names = "--durable", description = "Both answer a write when a majority has synced it to disk.")
+    private boolean isDurable;
 
     @Option(names = "--keep", description = "Keep the directories with the logs.")
     private boolean isKept;
@@ -60,7 +91,8 @@ public final class CompareMapsCommand extends Scenario {
 
     @Override
     protected String title() {
-        return "Maps: 3 processes each, " + Registers.KEYS + " keys with values of " + Registers.VALUE_BYTES + " bytes";
+        return "Maps: 3 processes each, " + Registers.KEYS + " keys with values of " + Registers.VALUE_BYTES
+                + " bytes, " + (isDurable ? "on disk" : "in memory");
     }
 
     @Override
@@ -78,7 +110,8 @@ public final class CompareMapsCommand extends Scenario {
         }
         try {
             for (final String system : systems) {
-                final MapCluster cluster = new MapCluster(system, List.of("--port=" + port), isKept);
+                final MapCluster cluster =
+                        new MapCluster(system, List.of("--port=" + port, "--durable=" + isDurable), isKept);
                 clusters.add(cluster);
                 cluster.form();
                 warmUp(cluster, loads);
@@ -120,7 +153,8 @@ public final class CompareMapsCommand extends Scenario {
             final List<String> row = new ArrayList<>(List.of(load.toString()));
             for (final MapCluster cluster : clusters) {
                 final List<MapCluster.Measured> all = runs.get(new Cell(load, cluster));
-                row.addAll(List.of(Median.of(all, MapCluster.Measured::perSecond).toString(), micros(all, 50), micros(all, 99)));
+                row.addAll(List.of(
+                        Median.of(all, MapCluster.Measured::perSecond).toString(), micros(all, 50), micros(all, 99)));
             }
             table.row(row);
         }
@@ -128,6 +162,7 @@ public final class CompareMapsCommand extends Scenario {
     }
 
     private static String micros(final List<MapCluster.Measured> runs, final double percentile) {
-        return String.valueOf(Math.round(Median.of(runs, run -> Histograms.micros(run.latencies(), percentile)).middle()));
+        return String.valueOf(Math.round(Median.of(runs, run -> Histograms.micros(run.latencies(), percentile))
+                .middle()));
     }
 }

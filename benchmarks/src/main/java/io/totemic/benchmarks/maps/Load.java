@@ -22,7 +22,8 @@ record Load(Workload workload, Placement placement, int clients) {
     /** The numbers of the clients on a node. */
     List<Integer> clientsOn(final int node, final int leader) {
         return IntStream.range(0, clients)
-                .filter(client -> node == (placement == Placement.LEADER ? leader : (leader + client) % MapCluster.NODES + 1))
+                .filter(client ->
+                        node == (placement == Placement.LEADER ? leader : (leader + client) % MapCluster.NODES + 1))
                 .boxed()
                 .toList();
     }

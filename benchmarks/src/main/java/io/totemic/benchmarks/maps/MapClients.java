@@ -4,7 +4,6 @@
  */
 package io.totemic.benchmarks.maps;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.Histograms;
 import java.util.Arrays;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;

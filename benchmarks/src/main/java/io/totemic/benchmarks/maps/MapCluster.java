@@ -78,7 +78,9 @@ final class MapCluster extends Cluster {
         for (final NodeProcess member : processes()) {
             member.forget();
             member.send("RUN " + load.workload() + " " + durationMs + " " + load.clients()
-                    + load.clientsOn(member.node(), leader).stream().map(client -> " " + client).collect(Collectors.joining()));
+                    + load.clientsOn(member.node(), leader).stream()
+                            .map(client -> " " + client)
+                            .collect(Collectors.joining()));
         }
         final Histogram latencies = Histograms.create();
         long tookNs = 0;

@@ -51,8 +51,7 @@ final class RaftMap implements MeasuredMap, StateMachine {
                 .put(value)
                 .array();
         try {
-            return raft.setAsync(command, 0, command.length)
-                    .thenApply(result -> result == null ? NOTHING : result);
+            return raft.setAsync(command, 0, command.length).thenApply(result -> result == null ? NOTHING : result);
         } catch (final Exception refused) {
             return CompletableFuture.failedFuture(refused);
         }

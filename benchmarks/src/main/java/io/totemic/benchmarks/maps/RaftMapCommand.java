@@ -4,7 +4,6 @@
  */
 package io.totemic.benchmarks.maps;
 
-import org.jgroups.stack.DiagnosticsHandler;
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Hosts;
@@ -30,6 +29,7 @@ import org.jgroups.protocols.raft.InMemoryLog;
 import org.jgroups.protocols.raft.NO_DUPES;
 import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.protocols.raft.REDIRECT;
+import org.jgroups.stack.DiagnosticsHandler;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -51,7 +51,10 @@ public final class RaftMapCommand implements Callable<Integer> {
         final List<Integer> nodes = Cluster.nodes(MapCluster.NODES);
         final TCP transport = new TCP();
         transport.tcpNodelay(true);
-        transport.setBindAddress(address(options.node).getAddress()).setBindPort(options.port).setPortRange(0);
+        transport
+                .setBindAddress(address(options.node).getAddress())
+                .setBindPort(options.port)
+                .setPortRange(0);
         transport.setDiagnosticsHandler(new DiagnosticsHandler().setEnabled(false));
         final TCPPING discovery = new TCPPING();
         discovery.setInitialHosts(nodes.stream().map(this::address).toList());

@@ -4,12 +4,12 @@
  */
 package io.totemic.benchmarks.maps;
 
-import io.totemic.systemtests.harness.Child;
 import io.totemic.Totemic;
 import io.totemic.benchmarks.LoopbackNodes;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.systemtests.harness.Child;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -29,7 +29,8 @@ public final class TotemicMapCommand implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> LoopbackNodes.stop(system), "leave"));
         Child.report("STARTED");
         final MapSettings<String, byte[]> settings = MapSettings.of(String.class, byte[].class);
-        final ReplicatedMap<String, byte[]> map = ReplicatedMap.open(Totemic.get(system), "measured", settings);
+        final ReplicatedMap<String, byte[]> map =
+                ReplicatedMap.open(Totemic.get(system), "measured", options.isDurable ? settings.durable() : settings);
         map.read().toCompletableFuture().join();
         final MeasuredMap measured = new MeasuredMap() {
             @Override

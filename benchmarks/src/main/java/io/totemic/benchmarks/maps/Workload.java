@@ -4,7 +4,6 @@
  */
 package io.totemic.benchmarks.maps;
 
-
 /** What the clients call. */
 enum Workload {
     WRITE,
