@@ -18,7 +18,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -51,6 +53,9 @@ final class SerializedPayloads<T> implements PayloadCodec<T> {
     private final ObjectMapper mapper;
     private final byte[] actorPaths;
 
+    /** For a class without a serializer, Pekko would search its bindings and throw at each message. */
+    private final Map<Class<?>, Optional<Serializer>> serializers = new ConcurrentHashMap<>();
+
     SerializedPayloads(final ActorSystem<?> system, final Class<T> type) {
         this.type = type;
         serialization = SerializationExtension.get(system);
@@ -75,7 +80,9 @@ final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     @Override
     public byte[] encode(final T message) {
-        final Serializer serializer = serializerOf(message);
+        final Serializer serializer = serializers
+                .computeIfAbsent(message.getClass(), same -> Optional.ofNullable(serializerOf(message)))
+                .orElse(null);
         return serializer == null ? encodeCbor(message) : encodeBy(serializer, message);
     }
 

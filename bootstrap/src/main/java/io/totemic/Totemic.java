@@ -468,7 +468,13 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     @Override
     @InternalApi
     public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
-        return system.systemActorOf(behavior, name + "-" + spawned.incrementAndGet(), Props.empty());
+        return spawn(behavior, name, Props.empty());
+    }
+
+    /** The same, on another dispatcher. */
+    @InternalApi
+    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
+        return system.systemActorOf(behavior, name + "-" + spawned.incrementAndGet(), props);
     }
 
     @Override

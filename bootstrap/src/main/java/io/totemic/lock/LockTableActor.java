@@ -34,9 +34,8 @@ import io.totemic.protocol.QuorumLease;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
-import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
@@ -234,12 +233,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void ask(final Change change) {
         final ActorRef<Command> self = getContext().getSelf();
-        final ActorRef<Answer<Outcome>> client = getContext().spawnAnonymous(Behaviors.receiveMessage(answer -> {
-            self.tell(
-                    new Answered(change.requestNumber(), answer instanceof Done<Outcome> done ? done.result() : null));
-            return Behaviors.stopped();
-        }));
-        replica.tell(new Execute<>(change, client));
+        replica.tell(new CallExecute<>(
+                change,
+                answer -> self.tell(new Answered(
+                        change.requestNumber(), answer instanceof Done<Outcome> done ? done.result() : null))));
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.ReplicaDispatcher;
 import io.totemic.TotemicNode;
 import io.totemic.map.ReplicatedMap.CallRead;
 import io.totemic.map.ReplicatedMap.CallWrite;
@@ -12,8 +13,8 @@ import io.totemic.map.ReplicatedMap.Mirror;
 import io.totemic.map.ReplicatedMap.Read;
 import io.totemic.map.ReplicatedMap.ReadAgain;
 import io.totemic.map.ReplicatedMap.ReadAnswered;
+import io.totemic.map.ReplicatedMap.ReadDue;
 import io.totemic.map.ReplicatedMap.ReadLocal;
-import io.totemic.map.ReplicatedMap.ReadOver;
 import io.totemic.map.ReplicatedMap.TickAnswered;
 import io.totemic.map.ReplicatedMap.TickDue;
 import io.totemic.map.ReplicatedMap.Viewed;
@@ -27,8 +28,8 @@ import io.totemic.map.core.MapState;
 import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import java.util.ArrayList;
@@ -41,7 +42,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -64,10 +64,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             final TimerScheduler<Command<K, V>> timers,
             final TotemicNode node,
             final String name,
-            final MapSettings<K, V> settings) {
+            final MapSettings<K, V> settings,
+            final Executor callbacks) {
         super(context);
         codec = new EntryCodec<>(settings.keys(node), settings.values(node));
-        callbacks = context.getExecutionContext();
+        this.callbacks = callbacks;
         replica = context.spawn(
                 ExactlyOnce.create(
                         node,
@@ -76,17 +77,14 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                         settings.replication(),
                         MapCodecs.RESULTS,
                         settings.patience()),
-                "replica");
+                "replica",
+                ReplicaDispatcher.PROPS);
         // A map stops when its replica stops, and so do clients that watch it.
         context.watch(replica);
         replica.tell(
                 new Subscribe<>(context.messageAdapter((Class<View<MapState>>) (Class<?>) View.class, Viewed::new)));
         writes = new OpenWrites<>(codec, settings.limitBytes(), this::execute);
-        reads = new SharedReads<>(
-                timers,
-                settings.patience(),
-                replica,
-                context.messageAdapter((Class<Answer<MapState>>) (Class<?>) Answer.class, ReadAnswered::new));
+        reads = new SharedReads<>(timers, settings.patience(), replica, context.getSelf());
         watchers = new Watchers<>(codec);
         ticks = new TickTimer<>(timers);
     }
@@ -117,11 +115,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Read<K, V> read) {
             reads.add(read.replyTo()::tell);
         } else if (message instanceof ReadAnswered<K, V> answered) {
-            reads.onAnswer(answered.answer(), latest.role(), codec);
+            reads.onAnswer(answered.lastAsked(), answered.answer(), latest.role(), codec);
         } else if (message instanceof ReadAgain<K, V>) {
             reads.ask();
-        } else if (message instanceof ReadOver<K, V> over) {
-            reads.onPatienceOver(over.number(), latest.role());
+        } else if (message instanceof ReadDue<K, V> due) {
+            reads.onDue(due.due(), latest.role());
         } else if (message instanceof ReadLocal<K, V> read) {
             read.replyTo().tell(latest);
         } else if (message instanceof Mirror<K, V> mirror) {
@@ -152,10 +150,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
     private void execute(final MapCommand command, final Function<Answer<MapResult>, Command<K, V>> answered) {
         final ActorRef<Command<K, V>> self = getContext().getSelf();
-        replica.tell(new Execute<>(command, getContext().spawnAnonymous(Behaviors.receiveMessage(answer -> {
-            self.tell(answered.apply(answer));
-            return Behaviors.stopped();
-        }))));
+        replica.tell(new CallExecute<>(command, answer -> self.tell(answered.apply(answer))));
     }
 
     private void tick(final long number) {

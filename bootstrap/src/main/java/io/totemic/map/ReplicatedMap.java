@@ -4,11 +4,13 @@
  */
 package io.totemic.map;
 
+import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
+import io.totemic.replicated.Patience;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import java.util.List;
@@ -16,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -39,7 +43,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *       part of every map that any node serves from then on. A write that is interrupted by a change of the ring is
  *       repeated, and not made again if it was made before.
  *   <li><b>{@link #get} and {@link #read}</b> are linearizable: they see every write that was answered before they were
- *       called, on whatever node. They take about two rotations of the token, as a write does. All reads that wait on a
+ *       called, on whatever node. They take one or two rotations of the token, as a write does. Reads that come together on a
  *       node share one message.
  *   <li><b>{@link #local}</b> sends nothing and does not wait, but may be out of date: usually by a rotation of the
  *       token, and by any time on a node that was cut off. {@link Snapshot#isServing} is false there once the node has
@@ -85,11 +89,12 @@ public final class ReplicatedMap<K, V> {
 
     record WriteAnswered<K, V>(long number, ReplicatedStateMachine.Answer<MapResult> answer) implements Command<K, V> {}
 
-    record ReadAnswered<K, V>(ReplicatedStateMachine.Answer<MapState> answer) implements Command<K, V> {}
+    record ReadAnswered<K, V>(long lastAsked, ReplicatedStateMachine.Answer<MapState> answer)
+            implements Command<K, V> {}
 
     record ReadAgain<K, V>() implements Command<K, V> {}
 
-    record ReadOver<K, V>(long number) implements Command<K, V> {}
+    record ReadDue<K, V>(Patience.Due due) implements Command<K, V> {}
 
     record TickDue<K, V>(long number) implements Command<K, V> {}
 
@@ -156,14 +161,25 @@ public final class ReplicatedMap<K, V> {
     public static <K, V> ReplicatedMap<K, V> open(
             final Totemic totemic, final String name, final MapSettings<K, V> settings) {
         totemic.replicas().expect(GROUP_PREFIX + name);
-        return of(totemic.spawn(create(totemic, name, settings), "totemic-map"));
+        // Callbacks may wait for the map, so they must not run on its threads.
+        final Behavior<Command<K, V>> map =
+                create(totemic, name, settings, context -> context.getSystem().executionContext());
+        return of(totemic.spawn(map, "totemic-map", ReplicaDispatcher.PROPS));
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */
     public static <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final MapSettings<K, V> settings) {
-        return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new MapActor<>(context, timers, node, name, settings))));
+        return create(node, name, settings, ActorContext::getExecutionContext);
+    }
+
+    private static <K, V> Behavior<Command<K, V>> create(
+            final TotemicNode node,
+            final String name,
+            final MapSettings<K, V> settings,
+            final Function<ActorContext<Command<K, V>>, Executor> callbacks) {
+        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new MapActor<>(context, timers, node, name, settings, callbacks.apply(context)))));
     }
 
     /** The methods of a map for an actor that was spawned with {@link #create}. Keep it as long as the actor. */

@@ -7,15 +7,16 @@ package io.totemic.map;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.ReplicatedMap.ReadAgain;
-import io.totemic.map.ReplicatedMap.ReadOver;
+import io.totemic.map.ReplicatedMap.ReadAnswered;
+import io.totemic.map.ReplicatedMap.ReadDue;
 import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
+import io.totemic.replicated.Patience;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
@@ -26,8 +27,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The linearizable reads of this node. One request is in flight at a time. Reads that arrive meanwhile share the next
- * one, because a request serves all reads that were called before it was sent. A read changes nothing, so it can be
+ * The linearizable reads of this node. Reads that arrive together share a request, and so do those that arrive while too many are in flight, because a request serves all reads that were called before it was sent. A read changes nothing, so it can be
  * repeated until it succeeds.
  */
 final class SharedReads<K, V> {
@@ -35,66 +35,83 @@ final class SharedReads<K, V> {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final int DOUBLED_MAX = 6;
 
+    /** With one, a read that has just missed it would take twice as long. */
+    private static final int IN_FLIGHT_MAX = 4;
+
     private final TimerScheduler<Command<K, V>> timers;
-    private final Duration patience;
+    private final Patience<Command<K, V>> patience;
     private final ActorRef<ReplicatedStateMachine.Command<MapState, MapCommand, MapResult>> replica;
-    private final ActorRef<Answer<MapState>> answers;
+    private final ActorRef<Command<K, V>> self;
     private final TreeMap<Long, Consumer<ReadReply<K, V>>> readers = new TreeMap<>();
     private Answer<MapState> last = new TryAgain<>("the replica has not answered yet");
     private long lastNumber;
-    private long lastAsked;
-    private boolean isAsked;
+    private long askedUpTo;
+    private int inFlight;
+    private boolean isAskDue;
     private int failed;
 
     SharedReads(
             final TimerScheduler<Command<K, V>> timers,
             final Duration patience,
             final ActorRef<ReplicatedStateMachine.Command<MapState, MapCommand, MapResult>> replica,
-            final ActorRef<Answer<MapState>> answers) {
+            final ActorRef<Command<K, V>> self) {
         this.timers = timers;
-        this.patience = patience;
+        this.patience = new Patience<>(timers, patience, ReadDue::new, readers.navigableKeySet());
         this.replica = replica;
-        this.answers = answers;
+        this.self = self;
     }
 
     void add(final Consumer<ReadReply<K, V>> reader) {
         readers.put(++lastNumber, reader);
-        timers.startSingleTimer("read " + lastNumber, new ReadOver<>(lastNumber), patience);
-        if (!isAsked) {
-            ask();
+        patience.onCall();
+        askSoon();
+    }
+
+    /** After the reads that are in the mailbox now. */
+    private void askSoon() {
+        if (!isAskDue && inFlight < IN_FLIGHT_MAX && askedUpTo < lastNumber) {
+            isAskDue = true;
+            self.tell(new ReadAgain<>());
         }
     }
 
     /** Requests the state for all reads that wait. */
     void ask() {
-        isAsked = !readers.isEmpty();
-        if (isAsked) {
-            lastAsked = lastNumber;
-            replica.tell(new ReadOrdered<>(answers));
+        isAskDue = false;
+        if (!readers.isEmpty()) {
+            final long lastAsked = lastNumber;
+            askedUpTo = lastAsked;
+            inFlight++;
+            replica.tell(
+                    new ReplicatedStateMachine.CallRead<>(answer -> self.tell(new ReadAnswered<>(lastAsked, answer))));
         }
     }
 
-    void onAnswer(final Answer<MapState> answer, final Role role, final EntryCodec<K, V> codec) {
+    /** The answer to the request for the reads up to {@code lastAsked}. */
+    void onAnswer(final long lastAsked, final Answer<MapState> answer, final Role role, final EntryCodec<K, V> codec) {
+        inFlight--;
         if (answer instanceof Done<MapState> done) {
             failed = 0;
             // A state that was read in the order was in force there.
             final Snapshot<K, V> map = new Snapshot<>(done.result(), done.place(), Role.SERVING, codec);
-            replyToAsked(map);
+            replyUpTo(lastAsked, map);
         } else if (answer instanceof Refused<MapState>) {
-            replyToAsked(Refusals.of(answer, role));
+            replyUpTo(lastAsked, Refusals.of(answer, role));
         } else {
             last = answer;
-            final int doubled = Math.min(failed++, DOUBLED_MAX);
-            timers.startSingleTimer("read again", new ReadAgain<>(), FIRST_PAUSE.multipliedBy(1L << doubled));
+            if (!isAskDue) {
+                isAskDue = true;
+                final int doubled = Math.min(failed++, DOUBLED_MAX);
+                timers.startSingleTimer("read again", new ReadAgain<>(), FIRST_PAUSE.multipliedBy(1L << doubled));
+            }
         }
     }
 
-    private void replyToAsked(final ReadReply<K, V> reply) {
+    private void replyUpTo(final long lastAsked, final ReadReply<K, V> reply) {
         while (!readers.isEmpty() && readers.firstKey() <= lastAsked) {
-            timers.cancel("read " + readers.firstKey());
             readers.pollFirstEntry().getValue().accept(reply);
         }
-        ask();
+        askSoon();
     }
 
     /** Answers all clients when the map stops. */
@@ -103,10 +120,7 @@ final class SharedReads<K, V> {
         readers.clear();
     }
 
-    void onPatienceOver(final long number, final Role role) {
-        final Consumer<ReadReply<K, V>> reader = readers.remove(number);
-        if (reader != null) {
-            reader.accept(Refusals.of(last, role));
-        }
+    void onDue(final Patience.Due due, final Role role) {
+        patience.onDue(due).forEach(number -> readers.remove(number).accept(Refusals.of(last, role)));
     }
 }

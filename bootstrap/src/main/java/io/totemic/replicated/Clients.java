@@ -8,9 +8,11 @@ import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.Consumer;
 
 /**
  * The clients of one replica, and the state that they may see. If the state is durable, that lags behind the state of
@@ -27,9 +29,10 @@ final class Clients<S, R> {
     /** A state or null, and the request of this replica that is answered there, or 0. */
     private record Step<S, R>(S state, Place place, long request, R result, int bytes) {}
 
-    private final Map<Long, ActorRef<Answer<R>>> executing = new HashMap<>();
-    private final Map<Long, ActorRef<Answer<S>>> reading = new HashMap<>();
+    private final Map<Long, Consumer<Answer<R>>> executing = new HashMap<>();
+    private final Map<Long, Consumer<Answer<S>>> reading = new HashMap<>();
     private final ArrayDeque<Step<S, R>> unconfirmed = new ArrayDeque<>();
+    private final List<Runnable> replies = new ArrayList<>();
     private long unconfirmedBytes;
     private boolean isDurable;
     private S state;
@@ -62,11 +65,11 @@ final class Clients<S, R> {
         isDurable = true;
     }
 
-    void addCommand(final long request, final ActorRef<Answer<R>> client) {
+    void addCommand(final long request, final Consumer<Answer<R>> client) {
         executing.put(request, client);
     }
 
-    void addRead(final long request, final ActorRef<Answer<S>> client) {
+    void addRead(final long request, final Consumer<Answer<S>> client) {
         reading.put(request, client);
     }
 
@@ -96,7 +99,7 @@ final class Clients<S, R> {
     void onRead(final long request) {
         final Step<S, R> last = unconfirmed.peekLast();
         if (last == null) {
-            reading.remove(request).tell(new Done<>(state, place));
+            reply(reading.remove(request), new Done<>(state, place));
         } else {
             onApplied(last.state, last.place, request, null, 0);
         }
@@ -138,11 +141,21 @@ final class Clients<S, R> {
         if (request == 0) {
             return;
         }
-        final ActorRef<Answer<R>> client = executing.remove(request);
+        final Consumer<Answer<R>> client = executing.remove(request);
         if (client != null) {
-            client.tell(toCommand);
+            reply(client, toCommand);
         } else {
-            reading.remove(request).tell(toRead);
+            reply(reading.remove(request), toRead);
         }
+    }
+
+    private <T> void reply(final Consumer<Answer<T>> client, final Answer<T> answer) {
+        replies.add(() -> client.accept(answer));
+    }
+
+    /** Sends the answers. They wait for this call, so that a view that shows a command can go before its answer. */
+    void sendReplies() {
+        replies.forEach(Runnable::run);
+        replies.clear();
     }
 }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import org.pcollections.TreePMap;
 
 /**
  * Wraps a state machine so that a command that is delivered more than once is executed once. Also contains the codecs
@@ -167,9 +168,9 @@ final class RepeatableMachine<S, C, R>
                         for (int left = buffer.getInt(); left > 0; left--) {
                             answers.put(buffer.getLong(), results.decode(take(buffer, buffer.getInt())));
                         }
-                        sessions.put(client, new Sessions.Session<>(heardAt, answers));
+                        sessions.put(client, new Sessions.Session<>(heardAt, TreePMap.from(answers)));
                     }
-                    return new Remembered<>(state, new Sessions<>(sessions, commands));
+                    return new Remembered<>(state, new Sessions<>(TreePMap.from(sessions), commands));
                 } catch (final BufferUnderflowException e) {
                     throw new UnreadableMessageException("a state has " + payload.length + " bytes", e);
                 }

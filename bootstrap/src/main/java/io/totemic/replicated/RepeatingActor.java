@@ -9,26 +9,32 @@ import io.totemic.replicated.RepeatableMachine.Remembered;
 import io.totemic.replicated.RepeatableMachine.Result;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Answered;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.Named;
 import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
-import io.totemic.replicated.ReplicatedStateMachine.PatienceOver;
+import io.totemic.replicated.ReplicatedStateMachine.PatienceDue;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Repeat;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
+import io.totemic.replicated.ReplicatedStateMachine.SubscriberEnded;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicatedStateMachine.Viewed;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -45,13 +51,13 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     /** One command in flight. */
     private static final class Call<C, R> {
         private final C command;
-        private final ActorRef<Answer<R>> client;
+        private final Consumer<Answer<R>> client;
         private int repeated;
         private boolean isOnItsWay;
         private boolean mayBeExecuted;
         private Answer<R> last = new TryAgain<>("the replica has not answered yet");
 
-        private Call(final C command, final ActorRef<Answer<R>> client) {
+        private Call(final C command, final Consumer<Answer<R>> client) {
             this.command = command;
             this.client = client;
         }
@@ -59,8 +65,11 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
 
     private final TimerScheduler<Command<S, C, R>> timers;
     private final ActorRef<Command<Remembered<S, R>, Numbered<C>, Result<R>>> replica;
-    private final Duration patience;
+    private final Patience<Command<S, C, R>> patience;
     private final TreeMap<Long, Call<C, R>> calls = new TreeMap<>();
+    private final List<ActorRef<View<S>>> subscribers = new ArrayList<>();
+    private boolean isSubscribed;
+    private View<S> view;
     private Place self = Place.NONE;
     private long lastNumber;
 
@@ -71,20 +80,20 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             final Duration patience) {
         super(context);
         this.timers = timers;
-        this.replica = context.spawn(replica, "replica");
+        this.replica = context.spawn(replica, "replica", DispatcherSelector.sameAsParent());
         // This actor stops when its replica stops, and so do clients that watch it.
         context.watch(this.replica);
-        this.patience = patience;
+        this.patience = new Patience<>(timers, patience, PatienceDue::new, calls.navigableKeySet());
         begin();
     }
 
     /** Requests a name that no client has had before, not even one of this node before its restart. */
     private void begin() {
         final ActorRef<Command<S, C, R>> receiver = getContext().getSelf();
-        replica.tell(new Execute<>(
+        replica.tell(new CallExecute<>(
                 new Numbered<>(Place.NONE, 0, 0, false, null),
-                once(answer -> receiver.tell(new Named<>(
-                        answer instanceof Done<Result<R>> done ? done.result().client() : Place.NONE)))));
+                answer -> receiver.tell(new Named<>(
+                        answer instanceof Done<Result<R>> done ? done.result().client() : Place.NONE))));
     }
 
     private void onNamed(final Place name) {
@@ -103,10 +112,9 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         if (message instanceof Execute<S, C, R> execute) {
-            final long number = ++lastNumber;
-            calls.put(number, new Call<>(execute.command(), execute.replyTo()));
-            timers.startSingleTimer("patience " + number, new PatienceOver<>(number), patience);
-            send(number);
+            add(execute.command(), execute.replyTo()::tell);
+        } else if (message instanceof CallExecute<S, C, R> call) {
+            add(call.command(), call.client());
         } else if (message instanceof Named<S, C, R> named) {
             if (named.name() == null) {
                 begin();
@@ -117,11 +125,17 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             send(repeat.number());
         } else if (message instanceof Answered<S, C, R> answered) {
             onAnswer(answered.number(), answered.answer());
-        } else if (message instanceof PatienceOver<S, C, R> over && calls.containsKey(over.number())) {
-            final Call<C, R> call = calls.get(over.number());
-            end(over.number(), call.mayBeExecuted || call.isOnItsWay ? new Unknown<>() : call.last);
+        } else if (message instanceof PatienceDue<S, C, R> due) {
+            patience.onDue(due.due()).forEach(this::giveUp);
         } else if (message instanceof ReadOrdered<S, C, R> read) {
-            replica.tell(new ReadOrdered<>(once(answer -> read.replyTo().tell(stateOf(answer)))));
+            read(read.replyTo()::tell);
+        } else if (message instanceof CallRead<S, C, R> call) {
+            read(call.client());
+        } else if (message instanceof Viewed<S, C, R> viewed) {
+            view = viewed.view();
+            subscribers.forEach(subscriber -> subscriber.tell(view));
+        } else if (message instanceof SubscriberEnded<S, C, R> ended) {
+            subscribers.removeIf(ended.subscriber()::equals);
         } else if (message instanceof ReadLocal<S, C, R> read) {
             replica.tell(new ReadLocal<>(once(view -> read.replyTo().tell(viewOf(view)))));
         } else if (message instanceof Subscribe<S, C, R> subscribe) {
@@ -130,15 +144,24 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         return this;
     }
 
+    private void add(final C command, final Consumer<Answer<R>> client) {
+        calls.put(++lastNumber, new Call<>(command, client));
+        patience.onCall();
+        send(lastNumber);
+    }
+
+    private void read(final Consumer<Answer<S>> client) {
+        replica.tell(new CallRead<>(answer -> client.accept(stateOf(answer))));
+    }
+
     private void send(final long number) {
         final Call<C, R> call = calls.get(number);
         if (call != null && !self.equals(Place.NONE)) {
             call.isOnItsWay = true;
             final ActorRef<Command<S, C, R>> receiver = getContext().getSelf();
-            final ActorRef<Answer<Result<R>>> answers =
-                    once(answer -> receiver.tell(new Answered<>(number, resultOf(answer))));
-            replica.tell(new Execute<>(
-                    new Numbered<>(self, number, calls.firstKey(), call.repeated > 0, call.command), answers));
+            replica.tell(new CallExecute<>(
+                    new Numbered<>(self, number, calls.firstKey(), call.repeated > 0, call.command),
+                    answer -> receiver.tell(new Answered<>(number, resultOf(answer)))));
         }
     }
 
@@ -158,22 +181,33 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         timers.startSingleTimer("repeat " + number, new Repeat<>(number), FIRST_PAUSE.multipliedBy(1L << doubled));
     }
 
-    private void end(final long number, final Answer<R> answer) {
-        timers.cancel("patience " + number);
-        timers.cancel("repeat " + number);
-        calls.remove(number).client.tell(answer);
+    private void giveUp(final long number) {
+        final Call<C, R> call = calls.get(number);
+        end(number, call.mayBeExecuted || call.isOnItsWay ? new Unknown<>() : call.last);
     }
 
+    private void end(final long number, final Answer<R> answer) {
+        final Call<C, R> call = calls.remove(number);
+        if (call.repeated > 0) {
+            timers.cancel("repeat " + number);
+        }
+        call.client.accept(answer);
+    }
+
+    /** Views pass through this actor as the answers to commands do, so that the two keep their order. */
+    @SuppressWarnings("unchecked") // adapters need a class, which has no type parameters
     private void subscribe(final ActorRef<View<S>> subscriber) {
-        replica.tell(new Subscribe<>(getContext().spawnAnonymous(Behaviors.setup(context -> {
-            context.watch(subscriber);
-            return Behaviors.receive(
-                    (same, view) -> {
-                        subscriber.tell(viewOf(view));
-                        return Behaviors.same();
-                    },
-                    (same, signal) -> signal instanceof Terminated ? Behaviors.stopped() : Behaviors.same());
-        }))));
+        subscribers.add(subscriber);
+        getContext().watchWith(subscriber, new SubscriberEnded<>(subscriber));
+        if (view != null) {
+            subscriber.tell(view);
+        } else if (!isSubscribed) {
+            isSubscribed = true;
+            replica.tell(new Subscribe<>(getContext()
+                    .messageAdapter(
+                            (Class<View<Remembered<S, R>>>) (Class<?>) View.class,
+                            each -> new Viewed<>(viewOf(each)))));
+        }
     }
 
     /** Receives one answer and stops. */

@@ -12,12 +12,17 @@ import io.totemic.UnsendableMessageException;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
+import io.totemic.protocol.group.SendResult;
+import io.totemic.protocol.group.SentInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
+import io.totemic.replicated.ReplicatedStateMachine.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
@@ -46,6 +51,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -71,6 +77,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private final TimerScheduler<Command<S, C, R>> timers;
     private final ByteGroup group;
+    private final ActorRef<SentInOrder> sendResults;
     private final LifeStore lives;
     private final StartingReplica.Resources resources;
     private final StateMachine<S, C, R> machine;
@@ -105,6 +112,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.machine = machine;
         this.settings = settings;
         this.resources = resources;
+        sendResults = context.messageAdapter(
+                SentInOrder.class,
+                sent -> new Sent<>(sent.refusal() == null ? SendResult.Accepted.INSTANCE : sent.refusal()));
         final Replicas replicas = resources.replicas();
         lives = replicas.lives();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
@@ -145,6 +155,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private Behavior<Command<S, C, R>> onEnd() {
+        // The state machine may have failed at a later command of the same message.
+        clients.sendReplies();
         resources.close();
         completeDeparture();
         return this;
@@ -152,9 +164,15 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         if (message instanceof Execute<S, C, R> execute) {
-            onExecute(execute);
+            onExecute(execute.command(), execute.replyTo()::tell);
+        } else if (message instanceof CallExecute<S, C, R> call) {
+            onExecute(call.command(), call.client());
         } else if (message instanceof ReadOrdered<S, C, R> read) {
-            onRead(read);
+            onRead(read.replyTo()::tell);
+        } else if (message instanceof CallRead<S, C, R> call) {
+            onRead(call.client());
+        } else if (message instanceof Gathered<S, C, R>) {
+            core.onGathered(effects);
         } else if (message instanceof ReadLocal<S, C, R> read) {
             read.replyTo().tell(view());
         } else if (message instanceof Subscribe<S, C, R> subscribe) {
@@ -239,37 +257,45 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         return clients.unconfirmedBytes() > settings.waitingBytesMax();
     }
 
-    private void onRead(final ReadOrdered<S, C, R> read) {
+    private void onRead(final Consumer<Answer<S>> client) {
         if (areDisksBehind()) {
-            read.replyTo().tell(new TryAgain<>(Reasons.DISKS_BEHIND));
+            client.accept(new TryAgain<>(Reasons.DISKS_BEHIND));
             return;
         }
         final long request = core.nextRequest();
-        clients.addRead(request, read.replyTo());
+        clients.addRead(request, client);
+        gather();
         core.onReadOrdered(request, effects);
     }
 
-    private void onExecute(final Execute<S, C, R> execute) {
+    private void onExecute(final C given, final Consumer<Answer<R>> client) {
         if (areDisksBehind()) {
-            execute.replyTo().tell(new TryAgain<>(Reasons.DISKS_BEHIND));
+            client.accept(new TryAgain<>(Reasons.DISKS_BEHIND));
             return;
         }
         final byte[] command;
         try {
-            command = settings.commands().encode(execute.command());
+            command = settings.commands().encode(given);
         } catch (final UnsendableMessageException e) {
-            execute.replyTo().tell(new Refused<>(e.getMessage()));
+            client.accept(new Refused<>(e.getMessage()));
             return;
         }
         if (command.length > settings.waitingBytesMax() / 2) {
-            execute.replyTo()
-                    .tell(new Refused<>("the command has " + command.length + " bytes, must have at most "
-                            + settings.waitingBytesMax() / 2));
+            client.accept(new Refused<>("the command has " + command.length + " bytes, must have at most "
+                    + settings.waitingBytesMax() / 2));
             return;
         }
         final long request = core.nextRequest();
-        clients.addCommand(request, execute.replyTo());
+        clients.addCommand(request, client);
+        gather();
         core.onExecute(request, command, effects);
+    }
+
+    /** The requests that are in the mailbox now go in one message, which reaches one visit of the token. */
+    private void gather() {
+        if (core.beginGathering()) {
+            getContext().getSelf().tell(new Gathered<>());
+        }
     }
 
     private void onTold(final MemberEvent event) {
@@ -306,6 +332,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             hasChanged = false;
             subscribers.forEach(subscriber -> subscriber.tell(view()));
         }
+        clients.sendReplies();
     }
 
     private View<S> view() {
@@ -323,12 +350,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void multicast(final ReplicaEffect.Multicast effect) {
-        getContext()
-                .pipeToSelf(
-                        group.multicast(
-                                effect.message().encode(),
-                                SendOptions.of(effect.message().guarantee())),
-                        (result, failure) -> new Sent<>(result));
+        // A future would be completed by a third thread.
+        group.multicastInOrder(
+                List.of(effect.message().encode()),
+                SendOptions.of(effect.message().guarantee()),
+                sendResults);
     }
 
     @Override

@@ -8,11 +8,13 @@ import io.totemic.ByteGroup;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
+import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.storage.RecordFiles;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -42,7 +44,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *
  * <p>Without a quorum provider, in a cluster of more than one node, every command is answered with {@link Refused}.
  *
- * <p>A command takes about two rotations of the token, because all nodes of the ring must have received it before it is
+ * <p>A command takes one or two rotations of the token, because all nodes of the ring must have received it before it is
  * answered.
  *
  * <p>The replica leaves its group when its actor stops. Like all messages of actors, its commands can be sent by any
@@ -78,11 +80,21 @@ public final class ReplicatedStateMachine {
      */
     public record Subscribe<S, C, R>(ActorRef<View<S>> subscriber) implements Command<S, C, R> {}
 
+    /** {@link Execute} without an actor for the answer. The replica calls {@code client}, which must only pass it on. */
+    @InternalApi
+    public record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
+
+    /** The same for {@link ReadOrdered}. */
+    @InternalApi
+    public record CallRead<S, C, R>(Consumer<Answer<S>> client) implements Command<S, C, R> {}
+
     record Joined<S, C, R>(ByteGroup group) implements Command<S, C, R> {}
 
     record EventReceived<S, C, R>(MemberEvent event) implements Command<S, C, R> {}
 
     record Sent<S, C, R>(SendResult result) implements Command<S, C, R> {}
+
+    record Gathered<S, C, R>() implements Command<S, C, R> {}
 
     record ChangeOver<S, C, R>(long number) implements Command<S, C, R> {}
 
@@ -105,7 +117,9 @@ public final class ReplicatedStateMachine {
 
     record Repeat<S, C, R>(long number) implements Command<S, C, R> {}
 
-    record PatienceOver<S, C, R>(long number) implements Command<S, C, R> {}
+    record PatienceDue<S, C, R>(Patience.Due due) implements Command<S, C, R> {}
+
+    record Viewed<S, C, R>(View<S> view) implements Command<S, C, R> {}
 
     record SubscriberEnded<S, C, R>(ActorRef<View<S>> subscriber) implements Command<S, C, R> {}
 

@@ -6,8 +6,7 @@ package io.totemic.replicated;
 
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import org.pcollections.TreePMap;
 
 /**
  * The answers that clients may not have received yet. A command that is repeated is answered from here instead of being
@@ -19,7 +18,7 @@ import java.util.TreeMap;
  * @param commands number of registrations and executed commands so far
  * @param <R> type of the answers
  */
-record Sessions<R>(SortedMap<Place, Session<R>> sessions, long commands) {
+record Sessions<R>(TreePMap<Place, Session<R>> sessions, long commands) {
 
     /** Maximum number of clients that are remembered. */
     static final int CLIENTS_MAX = 1_000;
@@ -30,20 +29,16 @@ record Sessions<R>(SortedMap<Place, Session<R>> sessions, long commands) {
      * @param heardAt value of {@code commands} when the client was last heard from
      * @param answers by the numbers of its commands, without those that the client has received
      */
-    record Session<R>(long heardAt, SortedMap<Long, R> answers) {}
-
-    Sessions {
-        sessions = Collections.unmodifiableSortedMap(sessions);
-    }
+    record Session<R>(long heardAt, TreePMap<Long, R> answers) {}
 
     /** Without clients. */
     static <R> Sessions<R> none() {
-        return new Sessions<>(new TreeMap<>(), 0);
+        return new Sessions<>(TreePMap.empty(), 0);
     }
 
     /** A copy with one more client. */
     Sessions<R> begin(final Place client) {
-        return with(client, new TreeMap<>());
+        return with(client, TreePMap.empty());
     }
 
     /** Whether the client is remembered. */
@@ -64,18 +59,17 @@ record Sessions<R>(SortedMap<Place, Session<R>> sessions, long commands) {
      */
     Sessions<R> with(final Place client, final long number, final long heardBelow, final R answer) {
         final Session<R> before = sessions.get(client);
-        final TreeMap<Long, R> answers = before == null
-                ? new TreeMap<>()
-                : new TreeMap<>(before.answers().tailMap(heardBelow));
-        answers.put(number, answer);
-        return with(client, answers);
+        TreePMap<Long, R> answers = before == null ? TreePMap.empty() : before.answers();
+        if (!answers.isEmpty() && answers.firstKey() < heardBelow) {
+            answers = answers.tailMap(heardBelow);
+        }
+        return with(client, answers.plus(number, answer));
     }
 
-    private Sessions<R> with(final Place client, final TreeMap<Long, R> answers) {
-        final TreeMap<Place, Session<R>> all = new TreeMap<>(sessions);
-        all.put(client, new Session<>(commands + 1, Collections.unmodifiableSortedMap(answers)));
+    private Sessions<R> with(final Place client, final TreePMap<Long, R> answers) {
+        TreePMap<Place, Session<R>> all = sessions.plus(client, new Session<>(commands + 1, answers));
         if (all.size() > CLIENTS_MAX) {
-            all.remove(Collections.min(all.entrySet(), Comparator.comparingLong(entry -> entry.getValue()
+            all = all.minus(Collections.min(all.entrySet(), Comparator.comparingLong(entry -> entry.getValue()
                             .heardAt()))
                     .getKey());
         }

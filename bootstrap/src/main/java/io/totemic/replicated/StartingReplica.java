@@ -8,6 +8,8 @@ import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
@@ -149,6 +151,10 @@ final class StartingReplica<S, C, R> {
             execute.replyTo().tell(refusal());
         } else if (message instanceof ReadOrdered<S, C, R> read && isRefusing()) {
             read.replyTo().tell(refusal());
+        } else if (message instanceof CallExecute<S, C, R> call && isRefusing()) {
+            call.client().accept(refusal());
+        } else if (message instanceof CallRead<S, C, R> call && isRefusing()) {
+            call.client().accept(refusal());
         } else {
             early.stash(message);
         }

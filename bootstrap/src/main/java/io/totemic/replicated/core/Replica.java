@@ -76,6 +76,7 @@ public final class Replica {
     private Position decidedAt;
     private boolean hasChosenState;
     private boolean hasAskedAgain;
+    private boolean isGathering;
     private boolean isDeparting;
     private boolean hasDeparted;
     private int mostNodes;
@@ -213,6 +214,19 @@ public final class Replica {
         return ++requests;
     }
 
+    /** Requests wait from now until {@link #onGathered}; false if they do already. */
+    public boolean beginGathering() {
+        final boolean isFirst = !isGathering;
+        isGathering = true;
+        return isFirst;
+    }
+
+    /** The requests that came together are all there. */
+    public void onGathered(final Effects<ReplicaEffect> out) {
+        isGathering = false;
+        send(out);
+    }
+
     /** Executes a command as request {@code request}. */
     public void onExecute(final long request, final byte[] command, final Effects<ReplicaEffect> out) {
         onRequest(Entry.write(request, command), out);
@@ -262,7 +276,7 @@ public final class Replica {
     }
 
     private void send(final Effects<ReplicaEffect> out) {
-        outbox.send(standing == Standing.SERVING, out);
+        outbox.send(standing == Standing.SERVING && !isGathering, out);
     }
 
     /** Refuses the requests that wait for a state if none can come. */

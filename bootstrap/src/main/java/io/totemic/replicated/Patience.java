@@ -1,0 +1,79 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.annotation.InternalApi;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Says when numbered calls have waited long enough. A timer costs more than all the rest of a call, so the calls of a
+ * short period share one, and get none if they are answered by its end. Patience ends up to that period late, and never
+ * early.
+ *
+ * @param <M> type of the messages of the actor that calls this
+ */
+@InternalApi
+public final class Patience<M> {
+
+    private static final Duration SHARED_FOR = Duration.ofMillis(10);
+
+    /**
+     * What the actor must pass to {@link #onDue}.
+     *
+     * @param number the patience of the calls up to this one is over; 0 at the end of a period
+     */
+    public record Due(long number) {}
+
+    private final TimerScheduler<M> timers;
+    private final Duration patience;
+    private final Function<Due, M> message;
+    private final NavigableSet<Long> open;
+    private final ArrayDeque<Due> started = new ArrayDeque<>();
+    private boolean isInPeriod;
+
+    /** For the calls in {@code open}: a view of those without an answer, whose numbers count up from 1. */
+    public Patience(
+            final TimerScheduler<M> timers,
+            final Duration patience,
+            final Function<Due, M> message,
+            final NavigableSet<Long> open) {
+        this.timers = timers;
+        this.patience = patience;
+        this.message = message;
+        this.open = open;
+    }
+
+    /** A call was added. */
+    public void onCall() {
+        if (!isInPeriod) {
+            isInPeriod = true;
+            start(new Due(0), SHARED_FOR);
+        }
+    }
+
+    /** Returns the calls whose patience is over. */
+    public List<Long> onDue(final Due due) {
+        while (!started.isEmpty() && open.floor(started.getFirst().number) == null) {
+            timers.cancel(started.removeFirst());
+        }
+        if (due.number == 0) {
+            isInPeriod = false;
+            if (!open.isEmpty() && (started.isEmpty() || started.getLast().number < open.last())) {
+                started.addLast(new Due(open.last()));
+                start(started.getLast(), patience);
+            }
+        }
+        return List.copyOf(open.headSet(due.number, true));
+    }
+
+    private void start(final Due due, final Duration after) {
+        timers.startSingleTimer(due, message.apply(due), after);
+    }
+}
