@@ -27,7 +27,7 @@ import org.HdrHistogram.Histogram;
 import org.apache.pekko.actor.typed.ActorSystem;
 import picocli.CommandLine.Option;
 
-/** Three nodes in one JVM that share a large state: what it costs in memory, in each call, and when the ring changes. */
+/** Three nodes in one JVM with a large state: what it costs in memory, in each call, and when the ring changes. */
 abstract class LargeStateScenario extends Scenario {
 
     static final int NODES = 3;

@@ -34,7 +34,6 @@ import io.totemic.protocol.QuorumLease;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
-import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -233,7 +232,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void ask(final Change change) {
         final ActorRef<Command> self = getContext().getSelf();
-        replica.tell(new CallExecute<>(
+        replica.tell(ReplicatedStateMachine.execute(
                 change,
                 answer -> self.tell(new Answered(
                         change.requestNumber(), answer instanceof Done<Outcome> done ? done.result() : null))));

@@ -28,7 +28,6 @@ import io.totemic.map.core.MapState;
 import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -150,7 +149,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
     private void execute(final MapCommand command, final Function<Answer<MapResult>, Command<K, V>> answered) {
         final ActorRef<Command<K, V>> self = getContext().getSelf();
-        replica.tell(new CallExecute<>(command, answer -> self.tell(answered.apply(answer))));
+        replica.tell(ReplicatedStateMachine.execute(command, answer -> self.tell(answered.apply(answer))));
     }
 
     private void tick(final long number) {

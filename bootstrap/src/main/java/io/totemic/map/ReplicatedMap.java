@@ -43,8 +43,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *       part of every map that any node serves from then on. A write that is interrupted by a change of the ring is
  *       repeated, and not made again if it was made before.
  *   <li><b>{@link #get} and {@link #read}</b> are linearizable: they see every write that was answered before they were
- *       called, on whatever node. They take one or two rotations of the token, as a write does. Reads that come together on a
- *       node share one message.
+ *       called, on whatever node. They take one or two rotations of the token, as a write does. Reads that come
+ *       together on a node share one message.
  *   <li><b>{@link #local}</b> sends nothing and does not wait, but may be out of date: usually by a rotation of the
  *       token, and by any time on a node that was cut off. {@link Snapshot#isServing} is false there once the node has
  *       noticed it.

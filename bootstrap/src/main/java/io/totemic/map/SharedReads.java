@@ -27,8 +27,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The linearizable reads of this node. Reads that arrive together share a request, and so do those that arrive while too many are in flight, because a request serves all reads that were called before it was sent. A read changes nothing, so it can be
- * repeated until it succeeds.
+ * The linearizable reads of this node. Reads that arrive together share a request, and so do those that arrive while
+ * too many are in flight, because a request serves all reads that were called before it was sent. A read changes
+ * nothing, so it can be repeated until it succeeds.
  */
 final class SharedReads<K, V> {
 
@@ -83,7 +84,7 @@ final class SharedReads<K, V> {
             askedUpTo = lastAsked;
             inFlight++;
             replica.tell(
-                    new ReplicatedStateMachine.CallRead<>(answer -> self.tell(new ReadAnswered<>(lastAsked, answer))));
+                    ReplicatedStateMachine.readOrdered(answer -> self.tell(new ReadAnswered<>(lastAsked, answer))));
         }
     }
 

@@ -44,8 +44,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *
  * <p>Without a quorum provider, in a cluster of more than one node, every command is answered with {@link Refused}.
  *
- * <p>A command takes one or two rotations of the token, because all nodes of the ring must have received it before it is
- * answered.
+ * <p>A command takes one or two rotations of the token, because all nodes of the ring must have received it before it
+ * is answered.
  *
  * <p>The replica leaves its group when its actor stops. Like all messages of actors, its commands can be sent by any
  * thread.
@@ -80,13 +80,21 @@ public final class ReplicatedStateMachine {
      */
     public record Subscribe<S, C, R>(ActorRef<View<S>> subscriber) implements Command<S, C, R> {}
 
-    /** {@link Execute} without an actor for the answer. The replica calls {@code client}, which must only pass it on. */
+    /** {@link Execute} with a function for the answer, which runs on the replica and must only pass it on. */
     @InternalApi
-    public record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
+    public static <S, C, R> Command<S, C, R> execute(final C command, final Consumer<Answer<R>> client) {
+        return new CallExecute<>(command, client);
+    }
 
     /** The same for {@link ReadOrdered}. */
     @InternalApi
-    public record CallRead<S, C, R>(Consumer<Answer<S>> client) implements Command<S, C, R> {}
+    public static <S, C, R> Command<S, C, R> readOrdered(final Consumer<Answer<S>> client) {
+        return new CallRead<>(client);
+    }
+
+    record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
+
+    record CallRead<S, C, R>(Consumer<Answer<S>> client) implements Command<S, C, R> {}
 
     record Joined<S, C, R>(ByteGroup group) implements Command<S, C, R> {}
 
