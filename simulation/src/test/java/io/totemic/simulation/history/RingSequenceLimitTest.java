@@ -57,6 +57,8 @@ final class RingSequenceLimitTest {
                             .at(at(4_000))
                             .crash(lost)
                             .loseDisk(lost)
+                            // A fast one: each write that outlasts the token would cost a round.
+                            .slowDisk(lost, Duration.ofMillis(1))
                             .at(at(8_000))
                             .start(lost)
                             .build());
