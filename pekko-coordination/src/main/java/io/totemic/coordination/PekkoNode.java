@@ -5,12 +5,10 @@
 package io.totemic.coordination;
 
 import io.totemic.Totemic;
-import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
-import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +56,7 @@ final class PekkoNode implements Extension {
     /** The locks behind the leases of this actor system. */
     synchronized Locks locks() {
         if (locks == null) {
-            locks = new Locks(system.systemActorOf(LockTable.create(node, TABLE), "totemic-leases", Props.empty()));
+            locks = Locks.open(node, TABLE);
         }
         return locks;
     }

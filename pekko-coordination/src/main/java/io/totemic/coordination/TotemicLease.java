@@ -16,12 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A lease of Pekko that is a lock of Totemic. Select it by configuration: {@code use-lease = "totemic.pekko.lease"}.
@@ -30,13 +33,21 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
  * its node ends, without a time to live. While there is no quorum, nobody is granted a lease, and attempts fail with
  * {@link LeaseTimeoutException}.
  *
+ * <p>If the Split Brain Resolver asks on a node that was outside the ring with quorum, and would remove nodes of that
+ * ring, the node leaves the Pekko cluster instead.
+ *
  * <p>Safe from any thread.
  */
 public final class TotemicLease extends Lease {
 
+    private static final Logger LOG = LoggerFactory.getLogger("totemic.PEKKO");
+    private static final Pattern OF_SHARD_COORDINATOR =
+            Pattern.compile(".*-singleton-.*/system/[^/]+/[^/]+Coordinator");
+
     private final LeaseSettings settings;
     private final Locks locks;
     private final Duration timeout;
+    private final Optional<ResolverGuard> guard;
     private CompletableFuture<Boolean> acquiring;
     private Held held;
     private Consumer<Optional<Throwable>> onLost = reason -> {};
@@ -44,8 +55,20 @@ public final class TotemicLease extends Lease {
     /** Called by Pekko. */
     public TotemicLease(final LeaseSettings settings, final ExtendedActorSystem system) {
         this.settings = settings;
-        locks = PekkoNode.get(Adapter.toTyped(system)).locks();
+        final PekkoNode shared = PekkoNode.get(Adapter.toTyped(system));
+        locks = shared.locks();
+        guard = ResolverGuard.guards(system, settings.leaseName())
+                ? Optional.of(new ResolverGuard(system, shared, settings.ownerName()))
+                : Optional.empty();
+        SingletonFinder.singletonOf(settings.leaseName())
+                .ifPresent(name -> shared.node().spawn(SingletonFinder.create(name), "totemic-singleton-finder"));
         timeout = settings.timeoutSettings().getOperationTimeout();
+        if (OF_SHARD_COORDINATOR.matcher(settings.leaseName()).matches()) {
+            LOG.warn(
+                    "{}: a shard coordinator that loses its lease stops the shard region of its node for good; set"
+                            + " pekko.cluster.sharding.coordinator-singleton.use-lease = \"\"",
+                    settings.leaseName());
+        }
     }
 
     @Override
@@ -59,7 +82,12 @@ public final class TotemicLease extends Lease {
     }
 
     @Override
-    public synchronized CompletionStage<Boolean> acquire(final Consumer<Optional<Throwable>> leaseLostCallback) {
+    public CompletionStage<Boolean> acquire(final Consumer<Optional<Throwable>> leaseLostCallback) {
+        final CompletionStage<Boolean> answer = request(leaseLostCallback);
+        return guard.isPresent() ? guard.get().screen(answer, this::release) : answer;
+    }
+
+    private synchronized CompletionStage<Boolean> request(final Consumer<Optional<Throwable>> leaseLostCallback) {
         onLost = leaseLostCallback;
         if (held != null) {
             return CompletableFuture.completedFuture(true);
@@ -71,12 +99,21 @@ public final class TotemicLease extends Lease {
             acquiring = result;
             locks.acquire(settings.leaseName(), Mode.EXCLUSIVE, timeout)
                     .thenAccept(attempt -> onAttempt(attempt, result));
+            // The table may have answered already, which has cleared the field.
+            return result;
         }
         return acquiring;
     }
 
     private void onAttempt(final Attempt attempt, final CompletableFuture<Boolean> result) {
         synchronized (this) {
+            if (acquiring != result) {
+                // Released meanwhile.
+                if (attempt instanceof Held unwanted) {
+                    unwanted.close();
+                }
+                return;
+            }
             acquiring = null;
             held = attempt instanceof Held granted ? granted : null;
         }
@@ -111,16 +148,24 @@ public final class TotemicLease extends Lease {
             held = null;
             callback = onLost;
         }
-        lost.release();
-        callback.accept(Optional.empty());
+        try (lost) {
+            callback.accept(Optional.empty());
+        }
     }
 
     @Override
     public CompletionStage<Boolean> release() {
         final Held released;
+        final CompletableFuture<Boolean> withdrawn;
         synchronized (this) {
             released = held;
             held = null;
+            withdrawn = acquiring;
+            acquiring = null;
+        }
+        // A shard that stops while it waits for its lease must not be granted it afterwards: nobody would release it.
+        if (withdrawn != null) {
+            withdrawn.complete(false);
         }
         if (released == null) {
             return CompletableFuture.completedFuture(true);

@@ -5,55 +5,27 @@
 package io.totemic.coordination;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PassingLinks;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import org.agrona.DirectBuffer;
+import java.util.Set;
 
-/** Links that lose everything while they are cut, and can slow their node down. */
+/** Links that lose everything from some nodes, and let a test delay or fail each turn of the ring loop. */
 final class CuttableLinks extends PassingLinks {
 
-    private final AtomicBoolean isCut;
-    private final AtomicInteger lateMs;
+    private final Set<NodeId> unheard;
+    private final Runnable beforeTurn;
 
-    CuttableLinks(final Links links, final AtomicBoolean isCut, final AtomicInteger lateMs) {
+    CuttableLinks(final Links links, final Set<NodeId> unheard, final Runnable beforeTurn) {
         super(links);
-        this.isCut = isCut;
-        this.lateMs = lateMs;
+        this.unheard = unheard;
+        this.beforeTurn = beforeTurn;
     }
 
     @Override
     public int drive() {
-        LockSupport.parkNanos(1_000_000L * lateMs.get());
+        beforeTurn.run();
         return super.drive();
-    }
-
-    @Override
-    public void multicastData(final DirectBuffer buffer, final int offset, final int length) {
-        if (!isCut.get()) {
-            super.multicastData(buffer, offset, length);
-        }
-    }
-
-    @Override
-    public boolean sendToken(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
-        return isCut.get() || super.sendToken(peer, buffer, offset, length);
-    }
-
-    @Override
-    public void broadcastControl(final DirectBuffer buffer, final int offset, final int length) {
-        if (!isCut.get()) {
-            super.broadcastControl(buffer, offset, length);
-        }
-    }
-
-    @Override
-    public void sendControl(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
-        if (!isCut.get()) {
-            super.sendControl(peer, buffer, offset, length);
-        }
     }
 
     @Override
@@ -67,6 +39,7 @@ final class CuttableLinks extends PassingLinks {
     }
 
     private Receiver unlessCut(final Receiver receiver) {
-        return isCut.get() ? (buffer, offset, length) -> false : receiver;
+        return (buffer, offset, length) -> !unheard.contains(NodeId.of(EnvelopeCodec.transmitter(buffer, offset)))
+                && receiver.onFrame(buffer, offset, length);
     }
 }

@@ -6,152 +6,174 @@ package io.totemic.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
-import org.apache.pekko.coordination.lease.javadsl.Lease;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Cuts nodes off, lets their links flap and slows them down, round after round. There must never be two holders of a
- * lease or two singletons, and most nodes must remain. Takes about 10 s a round, so it runs only if it is named:
+ * Disturbs a Pekko Cluster of five, round after round. Only nodes that were disturbed may end, at most two; singletons
+ * and entities must never run twice, and must be reached from all nodes afterwards. Takes about half a minute a round,
+ * so it runs only if it is named:
  *
  * <pre>{@code
  * mvn test -pl pekko-coordination -am -Dtest=PekkoClusterRounds -Dsurefire.failIfNoSpecifiedTests=false \
- *     -Dtotemic.rounds=50
+ *     -Dtotemic.rounds=60
  * }</pre>
  */
 final class PekkoClusterRounds {
 
-    private static final int NODES = 3;
-    private static final int ROUNDS = Integer.getInteger("totemic.rounds", 5);
+    private static final int ROUNDS = Integer.getInteger("totemic.rounds", 6);
     private static final long SEED = Long.getLong("totemic.seed", 1);
-    private static final Duration DISTURBED = Duration.ofSeconds(8);
-    private static final Duration A_WHILE = Duration.ofSeconds(60);
+
+    /** Longer than either provider takes for a decision. */
+    private static final int DISTURBED_MS = 16_000;
+
+    /** Longer than the ring and Pekko's failure detector wait, but within the bound up to which leases are exclusive. */
+    private static final int STALL_MAX_MS = 4_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(PekkoClusterRounds.class);
+
+    private enum Fault {
+        /** One or two nodes are cut off until they have ended and the others have taken over. */
+        PARTITION,
+        /** All links of one or two nodes to the others fail and return. */
+        FLAPPING_NODES,
+        /** The threads of a node run only for moments. */
+        STARVED_NODE,
+        /** A partition ends at about the time of the decision. */
+        HEALING_PARTITION,
+        /** The link between two nodes fails and returns; both reach all others. */
+        FLAPPING_LINK,
+        /** A node shuts down in an orderly way. */
+        SHUTDOWN
+    }
 
     private final Random random = new Random(SEED);
-    private final List<PekkoSystem> systems = new ArrayList<>();
-    private final Map<PekkoSystem, Lease> leases = new HashMap<>();
-    private int port;
-    private int starts;
 
     @TempDir
     Path directory;
 
-    @AfterEach
-    void close() {
-        systems.forEach(PekkoSystem::close);
+    @Test
+    void shouldLoseOnlyTheMinorityWithTotemicDowning() throws SocketException {
+        run("five-nodes");
     }
 
     @Test
-    void shouldNeverHaveTwoHoldersNorLoseTheCluster() throws Exception {
-        port = PekkoClusterTest.freePort();
-        for (int number = 1; number <= NODES; number++) {
-            systems.add(start(number));
-            systems.get(number - 1).join(systems.get(0));
-        }
-        for (int round = 1; round <= ROUNDS; round++) {
-            watchUntil("all are up in round " + round, () -> systems.stream()
-                    .allMatch(each -> each.up().size() == NODES));
-            final PekkoSystem victim = systems.get(random.nextInt(NODES));
-            final int kind = random.nextInt(3);
-            disturb(victim, kind);
-            victim.mend();
-            watchUntil("most remain in round " + round, this::isSettled);
-            final long ended = systems.stream().filter(PekkoSystem::hasEnded).count();
-            System.out.printf(
-                    "round %d: node %d %s, %d ended%n",
-                    round,
-                    systems.indexOf(victim) + 1,
-                    List.of("cut off", "on a link that flaps", "slow").get(kind),
-                    ended);
-            assertThat(ended).as("in round " + round).isLessThanOrEqualTo(1);
-            replaceEnded();
+    void shouldLoseOnlyTheMinorityWithLeaseMajority() throws SocketException {
+        run("five-nodes-lease-majority");
+    }
+
+    private void run(final String configuration) throws SocketException {
+        try (PekkoCluster cluster = new PekkoCluster(ConfigFactory.load(configuration), directory)) {
+            cluster.start();
+            cluster.startActors();
+            for (int round = 1; round <= ROUNDS; round++) {
+                runRound(cluster, round, Fault.values()[(round - 1) % Fault.values().length]);
+            }
         }
     }
 
-    private PekkoSystem start(final int number) {
-        final PekkoSystem system = new PekkoSystem(number, port, directory.resolve("start-" + ++starts));
-        system.startSingleton();
-        leases.put(system, PekkoClusterTest.lease(system));
-        return system;
+    private void runRound(final PekkoCluster cluster, final int round, final Fault fault) {
+        final List<PekkoSystem> victims = victims(cluster, fault);
+        LOG.info("round {}: {} of {}", round, fault, victims);
+        disturb(cluster, fault, victims);
+        cluster.heal();
+        settle(cluster);
+        final List<PekkoSystem> ended = cluster.without(cluster.running());
+        LOG.info(
+                "round {}: {} ended; {} instances started so far",
+                round,
+                ended,
+                cluster.instances().starts());
+        assertThat(ended).as("ended in round " + round).isSubsetOf(victims);
+        cluster.restartEnded();
+        settle(cluster);
+        assertThat(cluster.without(cluster.running()))
+                .as("ended after round " + round)
+                .isEmpty();
+        assertThat(cluster.instances().overlaps())
+                .as("overlaps in round " + round)
+                .isEmpty();
     }
 
-    private void disturb(final PekkoSystem victim, final int kind) {
-        final long untilNs = System.nanoTime() + DISTURBED.toNanos();
+    private static void settle(final PekkoCluster cluster) {
+        cluster.awaitAgreement();
+        cluster.awaitService(cluster.running());
+        cluster.awaitAgreement();
+    }
+
+    /** More often than not, the node of the singleton is among them. */
+    private List<PekkoSystem> victims(final PekkoCluster cluster, final Fault fault) {
+        final List<PekkoSystem> all = new ArrayList<>(cluster.running());
+        Collections.shuffle(all, random);
+        if (random.nextBoolean()) {
+            final List<Integer> singleton = cluster.instances().nodesOf(PekkoSystem.SINGLETON);
+            all.sort(Comparator.comparing(each -> !singleton.contains(each.number())));
+        }
+        final int count =
+                switch (fault) {
+                    case STARVED_NODE, SHUTDOWN -> 1;
+                    case FLAPPING_LINK -> 2;
+                    case PARTITION, HEALING_PARTITION, FLAPPING_NODES -> 1 + random.nextInt(2);
+                };
+        return all.subList(0, count);
+    }
+
+    private void disturb(final PekkoCluster cluster, final Fault fault, final List<PekkoSystem> victims) {
+        final List<PekkoSystem> others = cluster.without(victims);
+        switch (fault) {
+            case PARTITION -> {
+                cluster.cut(victims, others);
+                cluster.await("the minority ends", () -> victims.stream().allMatch(PekkoSystem::hasEnded));
+                cluster.awaitService(others);
+            }
+            case SHUTDOWN -> {
+                victims.get(0).terminate();
+                cluster.await("the node ends", victims.get(0)::hasEnded);
+            }
+            case HEALING_PARTITION -> {
+                cluster.cut(victims, others);
+                cluster.runFor(between(DISTURBED_MS / 3, DISTURBED_MS));
+            }
+            case FLAPPING_NODES -> flap(cluster, victims, others);
+            case FLAPPING_LINK -> flap(cluster, victims.subList(0, 1), victims.subList(1, 2));
+            case STARVED_NODE ->
+                repeat(() -> {
+                    final Duration stall = between(200, STALL_MAX_MS);
+                    victims.get(0).stall(stall);
+                    cluster.runFor(stall.plus(between(50, 300)));
+                });
+        }
+    }
+
+    private void flap(final PekkoCluster cluster, final List<PekkoSystem> some, final List<PekkoSystem> others) {
+        repeat(() -> {
+            cluster.cut(some, others);
+            cluster.runFor(between(200, 5_000));
+            cluster.heal();
+            cluster.runFor(between(50, 1_500));
+        });
+    }
+
+    private static void repeat(final Runnable step) {
+        final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DISTURBED_MS);
         while (System.nanoTime() < untilNs) {
-            final long stepUntilNs = System.nanoTime() + 1_000_000L * (50 + random.nextInt(1_000));
-            if (kind == 0) {
-                victim.cutOff();
-            } else if (kind == 1 && random.nextBoolean()) {
-                victim.cutOff();
-            } else if (kind == 1) {
-                victim.mend();
-            } else {
-                victim.slowDown(random.nextInt(200));
-            }
-            watchUntil("the step is over", () -> System.nanoTime() >= stepUntilNs);
+            step.run();
         }
     }
 
-    /** All that have not ended are up and agree on it, and the lease can be acquired. */
-    private boolean isSettled() {
-        final List<PekkoSystem> left =
-                systems.stream().filter(each -> !each.hasEnded()).toList();
-        return !left.isEmpty() && left.stream().allMatch(each -> each.up().size() == left.size());
-    }
-
-    private void replaceEnded() {
-        for (int i = 0; i < NODES; i++) {
-            if (systems.get(i).hasEnded()) {
-                leases.remove(systems.get(i));
-                final PekkoSystem first = systems.stream()
-                        .filter(each -> !each.hasEnded())
-                        .findFirst()
-                        .orElseThrow();
-                systems.set(i, start(i + 1));
-                systems.get(i).join(first);
-            }
-        }
-    }
-
-    private void watchUntil(final String what, final BooleanSupplier condition) {
-        final long untilNs = System.nanoTime() + A_WHILE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(untilNs);
-            expectOneHolder();
-            if (random.nextInt(20) == 0) {
-                final PekkoSystem any = systems.get(random.nextInt(NODES));
-                leases.get(any).acquire().exceptionally(failure -> false);
-            }
-            PekkoClusterTest.rest();
-        }
-    }
-
-    private void expectOneHolder() {
-        for (final PekkoSystem one : systems) {
-            for (final PekkoSystem other : systems) {
-                // Checked again, because the lease may pass on between the checks.
-                assertThat(!one.equals(other)
-                                && leases.get(one).checkLease()
-                                && leases.get(other).checkLease()
-                                && leases.get(one).checkLease())
-                        .as("two hold the lease")
-                        .isFalse();
-                assertThat(!one.equals(other)
-                                && one.isRunningSingleton()
-                                && other.isRunningSingleton()
-                                && one.isRunningSingleton())
-                        .as("two run the singleton")
-                        .isFalse();
-            }
-        }
+    private Duration between(final int leastMs, final int mostMs) {
+        return Duration.ofMillis(random.nextInt(leastMs, mostMs));
     }
 }

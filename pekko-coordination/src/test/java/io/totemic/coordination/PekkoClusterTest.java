@@ -6,105 +6,129 @@ package io.totemic.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.DatagramSocket;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import java.net.SocketException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
-import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real actor systems on loopback, with Pekko Cluster beside Totemic. */
 final class PekkoClusterTest {
 
-    private static final Duration A_WHILE = Duration.ofSeconds(20);
-
-    private final List<PekkoSystem> systems = new ArrayList<>();
+    private static final Config WITHOUT_DOWNING = ConfigFactory.parseMap(
+                    Map.of("pekko.cluster.downing-provider-class", ""))
+            .withFallback(ConfigFactory.load("three-nodes"));
 
     @TempDir
     Path directory;
 
-    @AfterEach
-    void close() {
-        systems.forEach(PekkoSystem::close);
-        await("all ended", () -> systems.stream().allMatch(PekkoSystem::hasEnded));
-    }
-
-    /** Node 1 is the oldest, so that it runs the singleton until it is cut off. */
     @Test
-    void shouldRemoveThePartWithoutQuorumAndPassOnWhatItHad() throws Exception {
-        final int port = freePort();
-        for (int number = 1; number <= 3; number++) {
-            systems.add(new PekkoSystem(number, port, directory.resolve("node-" + number)));
-        }
-        final PekkoSystem lost = systems.get(0);
-        lost.join(lost);
-        await("the first is up", () -> lost.up().size() == 1);
-        final List<PekkoSystem> left = systems.subList(1, 3);
-        left.forEach(each -> each.join(lost));
-        await("all are up", () -> systems.stream().allMatch(each -> each.up().size() == 3));
-        systems.forEach(PekkoSystem::startSingleton);
-        await("the singleton runs", lost::isRunningSingleton);
-        final Lease held = lease(lost);
-        final Lease wanted = lease(left.get(0));
-        final AtomicBoolean isLost = new AtomicBoolean();
-        await("the lease is granted", () -> isAcquired(held.acquire(reason -> isLost.set(true))));
-        assertThat(isAcquired(wanted.acquire()) && !isLost.get())
-                .as("held by two")
-                .isFalse();
+    void shouldRemoveThePartWithoutQuorumAndPassOnWhatItHad() throws SocketException {
+        try (PekkoCluster cluster = new PekkoCluster(ConfigFactory.load("three-nodes"), directory)) {
+            cluster.start();
+            cluster.startActors();
+            final PekkoSystem lost = cluster.node(1);
+            final List<PekkoSystem> left = cluster.without(List.of(lost));
+            final Lease held = lost.lease("Ada");
+            final Lease wanted = left.get(0).lease("Ben");
+            final AtomicBoolean isLost = new AtomicBoolean();
+            cluster.await("the lease is granted", () -> isAcquired(held.acquire(reason -> isLost.set(true))));
+            assertThat(isAcquired(wanted.acquire()) && !isLost.get())
+                    .as("held by two")
+                    .isFalse();
 
-        lost.cutOff();
-        await("the lease passes on", () -> isAcquired(wanted.acquire()));
+            cluster.cutRing(List.of(lost), left);
+            cluster.await("the lease passes on", () -> isAcquired(wanted.acquire()));
 
-        assertThat(isLost).isTrue();
-        assertThat(held.checkLease()).isFalse();
-        await("the part without quorum shuts down", lost::hasEnded);
-        final Set<Integer> ports = Set.of(left.get(0).port(), left.get(1).port());
-        await("the others go on", () -> left.stream().allMatch(each -> each.up().equals(ports)));
-        await("the singleton moves", () -> left.stream().anyMatch(PekkoSystem::isRunningSingleton));
-        assertThat(wanted.checkLease()).isTrue();
-    }
-
-    static int freePort() throws SocketException {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            return socket.getLocalPort();
+            assertThat(isLost).isTrue();
+            assertThat(held.checkLease()).isFalse();
+            cluster.await("the part without quorum shuts down", lost::hasEnded);
+            cluster.awaitAgreement();
+            cluster.awaitService(left);
+            assertThat(cluster.running()).isEqualTo(left);
+            assertThat(wanted.checkLease()).isTrue();
+            assertThat(cluster.instances().overlaps()).isEmpty();
         }
     }
 
-    static Lease lease(final PekkoSystem system) {
-        return LeaseProvider.get(system.system()).getLease("till", "totemic.pekko.lease", "owner " + system.port());
+    /** A planted split brain: each side removes the other. It shows that overlaps are found, and that leases work. */
+    @Test
+    void shouldRunOnlyTheSingletonWithoutLeaseTwiceInASplitBrain() throws SocketException {
+        try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
+            cluster.start();
+            cluster.startActors();
+            final PekkoSystem oldest = cluster.node(1);
+            final List<PekkoSystem> others = cluster.without(List.of(oldest));
+
+            cluster.cut(List.of(oldest), others);
+            for (final PekkoSystem other : others) {
+                other.cluster().down(oldest.cluster().selfAddress());
+                oldest.cluster().down(other.cluster().selfAddress());
+            }
+            cluster.awaitService(others);
+
+            assertThat(cluster.instances().overlaps())
+                    .extracting(Instances.Overlap::name)
+                    .containsExactly(PekkoSystem.SINGLETON_WITHOUT_LEASE);
+        }
+    }
+
+    /** Regression: the singleton and the shard region of the oldest node were never reached again. */
+    @Test
+    void shouldReachWhatHasLostItsLeaseForAMoment() throws SocketException {
+        try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
+            cluster.start();
+            cluster.startActors();
+            final List<PekkoSystem> oldest = List.of(cluster.node(1));
+
+            cluster.cutRing(oldest, cluster.without(oldest));
+            cluster.await(
+                    "the singleton stops",
+                    () -> cluster.instances().nodesOf(PekkoSystem.SINGLETON).isEmpty());
+            cluster.heal();
+
+            cluster.awaitService(cluster.running());
+            assertThat(cluster.instances().nodesOf(PekkoSystem.SINGLETON)).containsExactly(1);
+        }
+    }
+
+    /** Regression: a starved node came back, was granted the lease, and its resolver removed three nodes of five. */
+    @Test
+    void shouldNotLetTheResolverOfAnOutsiderAct() throws SocketException {
+        try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
+            cluster.start();
+            final List<Lease> resolvers =
+                    cluster.running().stream().map(PekkoSystem::leaseOfResolver).toList();
+            final PekkoSystem outsider = cluster.node(1);
+            final List<PekkoSystem> others = cluster.without(List.of(outsider));
+            cluster.await(
+                    "the table serves", () -> isAcquired(outsider.lease("Ada").acquire()));
+            cluster.cutRing(List.of(outsider), others);
+            cluster.await(
+                    "the others go on",
+                    () -> isAcquired(others.get(0).lease("Ben").acquire()));
+            cluster.heal();
+            cluster.await("it is back", outsider.totemic().replicas()::areServing);
+
+            final CompletableFuture<Boolean> answer = resolvers.get(0).acquire().toCompletableFuture();
+            cluster.await("it is answered", answer::isDone);
+
+            assertThat(answer).isCompletedWithValue(false);
+            assertThat(cluster.running()).isEqualTo(others);
+            cluster.awaitAgreement();
+            assertThat(isAcquired(resolvers.get(1).acquire())).isTrue();
+        }
     }
 
     /** An attempt without quorum fails. */
     private static boolean isAcquired(final CompletionStage<Boolean> attempt) {
-        return attempt.exceptionally(failure -> false)
-                .toCompletableFuture()
-                .orTimeout(A_WHILE.toSeconds(), TimeUnit.SECONDS)
-                .join();
-    }
-
-    private static void await(final String what, final BooleanSupplier condition) {
-        final long untilNs = System.nanoTime() + A_WHILE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(untilNs);
-            rest();
-        }
-    }
-
-    static void rest() {
-        try {
-            Thread.sleep(20);
-        } catch (final InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+        return attempt.exceptionally(failure -> false).toCompletableFuture().join();
     }
 }
