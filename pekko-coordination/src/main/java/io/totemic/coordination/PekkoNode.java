@@ -28,12 +28,10 @@ final class PekkoNode implements Extension {
         }
     }
 
-    private final ActorSystem<?> system;
     private final Totemic node;
     private Locks locks;
 
     private PekkoNode(final ActorSystem<?> system) {
-        this.system = system;
         node = Totemic.get(system);
         if (system.settings().config().getBoolean("totemic.pekko.start-node")) {
             node.start().whenComplete((done, failure) -> {

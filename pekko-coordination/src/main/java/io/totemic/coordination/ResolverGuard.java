@@ -7,7 +7,6 @@ package io.totemic.coordination;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.protocol.QuorumVerdict;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
@@ -73,15 +72,13 @@ final class ResolverGuard {
         final long askedNs = System.nanoTime();
         final CurrentClusterState state = Cluster.get(system).state();
         final int reached = state.members().size() - state.unreachable().size();
-        return answer.handle((isGranted, failure) -> failure == null
-                        ? CompletableFuture.completedFuture(askedNs - distrustedUntilNs >= 0)
-                        : isCutOffWith(reached))
-                .thenCompose(mayAct -> mayAct)
+        return answer.thenApply(isGranted -> askedNs - distrustedUntilNs >= 0)
+                .exceptionallyCompose(failure -> isCutOffWith(reached))
                 .thenCompose(mayAct -> mayAct ? answer : leave(release));
     }
 
     /** Whether this node has a ring without quorum, and Pekko reached no more nodes than that has. */
-    private CompletableFuture<Boolean> isCutOffWith(final int reached) {
+    private CompletionStage<Boolean> isCutOffWith(final int reached) {
         return shared.node()
                 .quorum()
                 .status()
