@@ -48,6 +48,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -123,6 +124,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
                 .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
+                .onSignal(PostStop.class, signal -> {
+                    requests.onStopped(effects);
+                    effects.drainTo(effect -> effect.applyTo(this));
+                    return this;
+                })
                 .build();
     }
 

@@ -31,6 +31,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -95,6 +96,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 .onSignal(PostStop.class, signal -> {
                     writes.giveUp();
                     reads.giveUp();
+                    publish(new Snapshot<>(latest.state(), latest.place(), Role.SUSPENDED, codec));
                     return this;
                 })
                 .build();
@@ -140,11 +142,15 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private void onView(final View<MapState> view) {
+        publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
+        ticks.onView(view);
+    }
+
+    private void publish(final Snapshot<K, V> now) {
         final Snapshot<K, V> before = latest;
-        latest = new Snapshot<>(view.state(), view.place(), view.role(), codec);
+        latest = now;
         mirrors.forEach(mirror -> mirror.set(latest));
         watchers.onView(before, latest);
-        ticks.onView(view);
     }
 
     private void execute(final MapCommand command, final Function<Answer<MapResult>, Command<K, V>> answered) {

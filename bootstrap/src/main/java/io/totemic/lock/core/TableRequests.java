@@ -196,9 +196,14 @@ public final class TableRequests {
                 // The request may have been removed again, and that state may have overtaken this answer.
                 out.add(new TableEffect.CompareLater());
             }
-        } else {
+        } else if (outcome != Outcome.GONE || !isReleaseOnItsWay(number, request)) {
             compareIfInForce(request.key, out);
         }
+    }
+
+    /** Whether the state with an answered release is still to come, so that a comparison would only repeat it. */
+    private boolean isReleaseOnItsWay(final long number, final Request request) {
+        return !request.isInterrupted && state.queue(request.key).indexOf(new Owner(self, number)) >= 0;
     }
 
     /** Compares all requests with the table again. */

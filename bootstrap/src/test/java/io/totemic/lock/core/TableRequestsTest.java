@@ -157,6 +157,22 @@ final class TableRequestsTest {
         assertThat(effects()).containsExactly(new Tell(number, Notice.RELEASED, null));
     }
 
+    @Test
+    void shouldReleaseOnceIfTheAnswerComesBeforeTheState() {
+        show();
+        final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        show();
+        effects();
+
+        requests.onRelease(number, effects);
+        requests.onAnswered(number, Outcome.GONE, effects);
+        table = table.release("a", new Owner(SELF, number), next()).state();
+        show();
+        assertThat(effects()).containsExactly(new AskRelease(number, "a"), new Tell(number, Notice.RELEASED, null));
+    }
+
     private void show() {
         requests.onState(table, now(), SELF, effects);
     }

@@ -35,6 +35,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 final class LockTableTest {
@@ -383,6 +384,29 @@ final class LockTableTest {
 
         next.await(1, A_WHILE);
         assertThat(holder.last()).isIn(new Suspended("a"), new Lost("a"));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldEndAllRequestsWhenTheTableStops(final SimulatedCluster cluster) {
+        final PerNode<Command> tables = tables(cluster);
+        final Probe<Event> owner = cluster.probe(Event.class);
+        acquire(cluster, tables, 3, "waited for", EXCLUSIVE);
+        final ActorRef<String> parent = cluster.spawn(
+                1,
+                "parent",
+                node -> Behaviors.setup(context -> {
+                    final ActorRef<Command> table = context.spawn(LockTable.create(node, "it"), "table");
+                    table.tell(new Acquire("held", EXCLUSIVE, owner.ref()));
+                    table.tell(new Acquire("waited for", EXCLUSIVE, owner.ref()));
+                    return Behaviors.receiveMessage(stop -> Behaviors.stopped());
+                }));
+        owner.await(1, A_WHILE);
+        final Probe<Event> next = acquire(cluster, tables, 2, "held", EXCLUSIVE);
+
+        parent.tell("stop");
+        next.await(1, A_WHILE);
+
+        assertThat(owner.received()).endsWith(new Lost("held"), new NotGranted("waited for", Reason.NOT_SERVING));
     }
 
     /** The replicas would lock another key, and the owner would wait for ever. */

@@ -37,8 +37,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The replicated map as its clients see it, in the hard cases one by one. {@link SharedMapHistoryTest} has them all at
@@ -164,6 +167,23 @@ final class ReplicatedMapTest {
         assertThat(await(on(2).get("n")).orElseThrow().value()).isEqualTo(1);
     }
 
+    /** The place of the repetition is the version of nothing. */
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void shouldAnswerARepeatedWriteWithTheVersionOfItsEntry(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        final Map<String, CompletionStage<Place>> answers = new TreeMap<>();
+        for (int i = 0; i < 20; i++) {
+            answers.put("key" + i, on(1 + i % 2).put("key" + i, i));
+            cluster.runFor(Duration.ofNanos(500_000));
+        }
+        cluster.crash(3);
+        answers.values().forEach(this::await);
+
+        final Snapshot<String, Integer> map = await(on(2).read());
+        answers.forEach(
+                (key, answer) -> assertThat(map.get(key).map(Entry::version)).contains(await(answer)));
+    }
+
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldNameALostStateAsSuch(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
@@ -208,6 +228,30 @@ final class ReplicatedMapTest {
         cluster.join().awaitOneRing().runFor(SOON);
         assertThat(await(on(2).get("a")).map(Entry::value)).contains(1);
         assertThat(watcher.last()).isInstanceOf(Whole.class);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldSayThatALocalReadIsOldWhenTheMapHasStopped(final SimulatedCluster simulated) {
+        open(simulated, SETTINGS);
+        final CompletableFuture<ReplicatedMap<String, Integer>> opened = new CompletableFuture<>();
+        final ActorRef<String> parent = cluster.spawn(
+                1,
+                "parent",
+                node -> Behaviors.setup(context -> {
+                    opened.complete(
+                            ReplicatedMap.of(context.spawn(ReplicatedMap.create(node, "numbers", SETTINGS), "map")));
+                    return Behaviors.receiveMessage(stop -> Behaviors.stopped());
+                }));
+        final ReplicatedMap<String, Integer> map = await(opened);
+        final Probe<Object> watcher = cluster.probe(Object.class);
+        map.watch(watcher.ref().narrow());
+        cluster.runUntil(() -> map.local().isServing(), A_WHILE);
+
+        parent.tell("stop");
+        cluster.runFor(SOON);
+
+        assertThat(map.local().isServing()).isFalse();
+        assertThat(watcher.last()).isEqualTo(new Suspended<>());
     }
 
     // Time.

@@ -34,15 +34,6 @@ final class SharedMapHistoryTest {
                 .allSatisfy(what -> assertThat(counts.get(what)).as(what).isPositive());
     }
 
-    /**
-     * The answer to a write that was repeated came with the place of the repetition, which is the version of nothing.
-     */
-    @Test
-    void shouldAnswerARepeatedWriteWithTheVersionOfItsEntry() {
-        Seeds.ofNodes(5).from(16).count(1).check(cluster -> assertThat(new SharedMapHistory(cluster, false).run())
-                .isEmpty());
-    }
-
     @Test
     void shouldFindReadsThatAreNotOrdered() {
         assertThatThrownBy(() -> Seeds.ofNodes(5).count(20).check(cluster -> {
