@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
@@ -26,6 +27,8 @@ import java.util.function.Predicate;
 final class CarefulFaults {
 
     private static final int INTERVAL_MAX_MS = 1_200;
+    private static final int AGREEMENT_MAX_MS = 30;
+    private static final Duration LOOK = Duration.ofMillis(5);
     private static final int JUMP_MAX_MS = 5_000;
     /** One step in this many is accompanied by the jump of a clock. */
     private static final int JUMPING = 8;
@@ -41,6 +44,7 @@ final class CarefulFaults {
     private Duration allAwakeAt = Duration.ZERO;
     private Duration hastyUntil = Duration.ZERO;
     private boolean hasClockJumps;
+    private boolean isAimed;
 
     /**
      * Faults for this cluster.
@@ -61,6 +65,12 @@ final class CarefulFaults {
         return this;
     }
 
+    /** Brings some faults forward to the moments after a new ring, in which replicas agree. Returns this object. */
+    CarefulFaults aimedAtAgreements() {
+        isAimed = true;
+        return this;
+    }
+
     /** How many faults were injected, by their kind. */
     SortedMap<String, Long> counts() {
         return counts;
@@ -74,7 +84,12 @@ final class CarefulFaults {
         final Duration end = cluster.now().plus(duration);
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
         while (cluster.now().compareTo(end) < 0) {
-            cluster.runFor(Duration.ofMillis(20 + random.nextInt(INTERVAL_MAX_MS)));
+            final Duration interval = Duration.ofMillis(20 + random.nextInt(INTERVAL_MAX_MS));
+            if (isAimed && random.nextBoolean()) {
+                runIntoAgreement(anyNode(), cluster.now().plus(interval));
+            } else {
+                cluster.runFor(interval);
+            }
             if (hasClockJumps && random.nextInt(JUMPING) == 0) {
                 jumpClock(anyNode());
             }
@@ -88,6 +103,17 @@ final class CarefulFaults {
             }
         }
         cluster.heal().start();
+    }
+
+    private void runIntoAgreement(final int node, final Duration latest) {
+        final RingId before = cluster.view(node).ringId();
+        while (cluster.now().compareTo(latest) < 0) {
+            cluster.runFor(LOOK);
+            if (cluster.view(node).isQuorate() && !cluster.view(node).ringId().equals(before)) {
+                cluster.runFor(Duration.ofMillis(random.nextInt(AGREEMENT_MAX_MS)));
+                return;
+            }
+        }
     }
 
     private void injectOne(final int lot) {

@@ -119,6 +119,10 @@ final class LockClient extends AbstractBehavior<Object> {
     }
 
     private Behavior<Object> release(final String key) {
+        if (history.mustHoldOn(self, key)) {
+            hold(key);
+            return this;
+        }
         history.ended(self, key);
         timers.cancel(Enough.class);
         isReleased = true;

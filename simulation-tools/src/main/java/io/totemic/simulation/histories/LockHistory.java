@@ -7,6 +7,7 @@ package io.totemic.simulation.histories;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -75,6 +76,7 @@ final class LockHistory implements History {
     private final TreeSet<NodeId> knowing = new TreeSet<>();
     private final LockLog log;
     private final RingLog rings;
+    private NodeId cutOff;
     private long clientNumbers;
     private boolean isClosed;
 
@@ -102,7 +104,12 @@ final class LockHistory implements History {
     public List<String> run() {
         return run(tables -> {
             final int pauseMaxMs = hasLongPauses ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS;
-            final CarefulFaults faults = new CarefulFaults(cluster, node -> !isForgetful, pauseMaxMs).withClockJumps();
+            if (isHeldLong) {
+                cutOffAHolder(tables, pauseMaxMs);
+            }
+            final CarefulFaults faults = new CarefulFaults(cluster, node -> !isForgetful, pauseMaxMs)
+                    .withClockJumps()
+                    .aimedAtAgreements();
             faults.inject(FAULTS, () -> cluster.runFor(QUIET));
             counts.putAll(faults.counts());
         });
@@ -139,6 +146,35 @@ final class LockHistory implements History {
         return mistakes;
     }
 
+    /**
+     * Random faults seldom outlast both a holder and the takeover delay. Here a node is cut off and paused, and its
+     * clients release nothing, until the others have its locks.
+     */
+    private void cutOffAHolder(final PerNode<LockTable.Command> tables, final int pauseMaxMs) {
+        final String key = name(random().nextInt(KEYS));
+        final TreeMap<Long, Grant> holders = held.getOrDefault(key, new TreeMap<>());
+        if (holders.isEmpty() || cluster.all().size() < 3) {
+            return;
+        }
+        count("faults: holders cut off");
+        cutOff = clients.get(holders.firstKey()).node();
+        final NodeSet others = cluster.all().minus(cutOff);
+        cluster.partition(others).runFor(Duration.ofMillis(random().nextLong(SOON.toMillis())));
+        cluster.pause(cutOff.value(), Duration.ofMillis(1 + random().nextInt(pauseMaxMs)));
+        cluster.runFor(QUIET);
+        if (stateOf(tables, others.asList().get(0), key).holders().contains(cutOff)) {
+            mistakes.add("Takeover: " + key + " still belongs to node " + cutOff + ", which is cut off");
+        }
+        cutOff = null;
+        cluster.join();
+    }
+
+    private LockTable.State stateOf(final PerNode<LockTable.Command> tables, final NodeId node, final String key) {
+        final Probe<LockTable.State> state = cluster.probe(LockTable.State.class);
+        tables.tell(node.value(), new LockTable.GetState(key, state.ref()));
+        return state.await(1, SOON).get(0);
+    }
+
     /** All clients have finished, so nothing may be left in the table. */
     private void expectFree(final PerNode<LockTable.Command> tables) {
         removeCrashed();
@@ -147,11 +183,9 @@ final class LockHistory implements History {
         }
         for (final NodeId node : cluster.all()) {
             for (int key = 0; key < KEYS; key++) {
-                final Probe<LockTable.State> state = cluster.probe(LockTable.State.class);
-                tables.tell(node.value(), new LockTable.GetState(name(key), state.ref()));
-                state.await(1, SOON);
-                if (!state.last().equals(new LockTable.State(Role.SERVING, List.of(), 0))) {
-                    mistakes.add("Free: at the end lock " + name(key) + " is " + state.last() + " on node " + node);
+                final LockTable.State state = stateOf(tables, node, name(key));
+                if (!state.equals(new LockTable.State(Role.SERVING, List.of(), 0))) {
+                    mistakes.add("Free: at the end lock " + name(key) + " is " + state + " on node " + node);
                 }
             }
         }
@@ -181,6 +215,12 @@ final class LockHistory implements History {
     /** Whether clients hold their locks for seconds, so that their nodes are often lost meanwhile. */
     boolean isHeldLong() {
         return isHeldLong;
+    }
+
+    /** Whether the client has to keep this lock until it is told to stop. */
+    boolean mustHoldOn(final Client client, final String key) {
+        return client.node().equals(cutOff)
+                && held.getOrDefault(key, new TreeMap<>()).containsKey(client.number());
     }
 
     boolean isClosed() {

@@ -98,7 +98,9 @@ final class SharedMapHistory implements History {
     @Override
     public List<String> run() {
         return run(MapSettings.of(String.class, Long.class), maps -> {
-            final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS).withClockJumps();
+            final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
+                    .withClockJumps()
+                    .aimedAtAgreements();
             faults.inject(FAULTS, () -> cluster.runFor(QUIET));
             counts.putAll(faults.counts());
         });
