@@ -43,8 +43,6 @@ import io.totemic.replicated.core.NewLife;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaSettings;
-import io.totemic.replicated.core.Shortage;
-import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.Version;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,14 +59,9 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /** A replica that has joined its group: keeps the state, and applies the effects of {@link Replica}. */
 final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> implements ReplicaEffect.Handler {
-
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
 
     /** A hand-over that takes longer is logged. */
     private static final Duration HAND_OVER_REPORTED_AFTER = Duration.ofMillis(500);
@@ -85,6 +78,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final Duration handOver;
     private final Reasons reasons;
     private final Replica core;
+    private final ReplicaReport report;
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private final Clients<S, R> clients;
     private final List<ActorRef<View<S>>> subscribers = new ArrayList<>();
@@ -136,6 +130,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 stored.number(),
                 stored.ringSeq(),
                 loaded == null ? null : loaded.recovered());
+        report = new ReplicaReport(group.name(), core, reasons, resources);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded.path());
         state = loaded == null ? machine.initialState() : loaded.state();
         clients = new Clients<>(state, core.version().isKnown() ? placeOf(core.version()) : Place.NONE);
@@ -214,13 +209,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else {
             throw new IllegalStateException("the state of " + group.name() + " cannot be stored", failure);
         }
-        reportStatus();
-    }
-
-    /** A node whose disk fails is not ready: a rolling update must not take another one away. */
-    private void reportStatus() {
-        final String reason = log == null || log.trouble().isEmpty() ? reasons.ofStanding(core) : log.trouble();
-        resources.registration().status(reason.isEmpty(), reason);
+        report.onWriteOver(log.trouble());
     }
 
     private void onNode(final Replicas.Command command) {
@@ -238,13 +227,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (awaitingDeparture.isEmpty()) {
             return;
         }
-        final String missing =
-                core.standing() == Standing.SERVING ? "too few of the others have its state" : reasons.ofStanding(core);
+        report.onSlowHandOver(handOver, isOver);
         if (isOver) {
-            REPLICA.warn("{}: leaving without a hand-over after {} ms: {}", group.name(), handOver.toMillis(), missing);
             completeDeparture();
-        } else {
-            REPLICA.info("{}: leaving in {} ms at most, {}", group.name(), handOver.toMillis(), missing);
         }
     }
 
@@ -390,8 +375,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             clients.becomeDurable();
         }
         if (clients.isDurable() != settings.isDurable()) {
-            REPLICA.warn(
-                    "{}: {}", group.name(), settings.isDurable() ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
+            report.onOtherDurability(settings.isDurable());
         }
         final Place place = placeOf(effect.version());
         state = machine.retain(state, effect.stayed(), place);
@@ -453,25 +437,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void beginLife(final ReplicaEffect.BeginLife effect) {
-        final Shortage had = effect.shortage();
-        if (had.isLost() && had.isDurable()) {
-            REPLICA.warn(
-                    "{}: a new life begins from what can be read on the disks, what was done after that is lost",
-                    group.name());
-        } else if (had.isLost()) {
-            REPLICA.warn(
-                    "{}: a new life begins {}, what was done after that is lost",
-                    group.name(),
-                    had.knowing().isEmpty() ? "from nothing" : "from an older state of node " + had.knowing());
-        } else if (had.knowing().isEmpty()) {
-            REPLICA.info("{}: a life begins from nothing", group.name());
-        } else {
-            REPLICA.warn(
-                    "{}: a new life begins from the state of node {}; if another replica had a more recent one, "
-                            + "that is lost",
-                    group.name(),
-                    had.knowing());
-        }
+        report.onNewLife(effect.shortage());
     }
 
     @Override
@@ -491,19 +457,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     @Override
     public void standingChanged(final ReplicaEffect.StandingChanged effect) {
         hasChanged = true;
-        final String reason = reasons.ofStanding(core);
-        reportStatus();
-        switch (effect.standing()) {
-            case SERVING -> REPLICA.info("{}: serving on ring {}", group.name(), core.ring());
-            case CATCHING_UP ->
-                REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
-                        .log("{}: catching up, {}", group.name(), reason);
-            case FORGOTTEN -> {
-                REPLICA.warn("{}: refusing commands, {}", group.name(), reason);
-                resources.replicas().missing();
-            }
-            case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group.name(), reason);
-        }
+        report.onStanding(effect.standing());
     }
 
     @Override

@@ -1,0 +1,97 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.replicated.core.Replica;
+import io.totemic.replicated.core.Shortage;
+import io.totemic.replicated.core.Standing;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Tells operators what a replica does: in the log, and by the readiness of its node. */
+final class ReplicaReport {
+
+    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+
+    private final String group;
+    private final Replica core;
+    private final Reasons reasons;
+    private final StartingReplica.Resources resources;
+    private String diskTrouble = "";
+
+    ReplicaReport(
+            final String group, final Replica core, final Reasons reasons, final StartingReplica.Resources resources) {
+        this.group = group;
+        this.core = core;
+        this.reasons = reasons;
+        this.resources = resources;
+    }
+
+    /** A node whose disk fails is not ready: a rolling update must not take another one away. */
+    void onWriteOver(final String trouble) {
+        diskTrouble = trouble;
+        updateReadiness();
+    }
+
+    private void updateReadiness() {
+        final String reason = diskTrouble.isEmpty() ? reasons.ofStanding(core) : diskTrouble;
+        resources.registration().status(reason.isEmpty(), reason);
+    }
+
+    void onStanding(final Standing standing) {
+        updateReadiness();
+        final String reason = reasons.ofStanding(core);
+        switch (standing) {
+            case SERVING -> REPLICA.info("{}: serving on ring {}", group, core.ring());
+            case CATCHING_UP ->
+                REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
+                        .log("{}: catching up, {}", group, reason);
+            case FORGOTTEN -> {
+                REPLICA.warn("{}: refusing commands, {}", group, reason);
+                resources.replicas().missing();
+            }
+            case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group, reason);
+        }
+    }
+
+    void onNewLife(final Shortage had) {
+        if (had.isLost() && had.isDurable()) {
+            REPLICA.warn(
+                    "{}: a new life begins from what can be read on the disks, what was done after that is lost",
+                    group);
+        } else if (had.isLost()) {
+            REPLICA.warn(
+                    "{}: a new life begins {}, what was done after that is lost",
+                    group,
+                    had.knowing().isEmpty() ? "from nothing" : "from an older state of node " + had.knowing());
+        } else if (had.knowing().isEmpty()) {
+            REPLICA.info("{}: a life begins from nothing", group);
+        } else {
+            REPLICA.warn(
+                    "{}: a new life begins from the state of node {}; if another replica had a more recent one, "
+                            + "that is lost",
+                    group,
+                    had.knowing());
+        }
+    }
+
+    /** The state is durable although this replica is not set so, or the other way round. */
+    void onOtherDurability(final boolean isSetDurable) {
+        REPLICA.warn("{}: {}", group, isSetDurable ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
+    }
+
+    /** The node waits for a hand-over, or gives it up. */
+    void onSlowHandOver(final Duration limit, final boolean isOver) {
+        final String missing =
+                core.standing() == Standing.SERVING ? "too few of the others have its state" : reasons.ofStanding(core);
+        if (isOver) {
+            REPLICA.warn("{}: leaving without a hand-over after {} ms: {}", group, limit.toMillis(), missing);
+        } else {
+            REPLICA.info("{}: leaving in {} ms at most, {}", group, limit.toMillis(), missing);
+        }
+    }
+}
