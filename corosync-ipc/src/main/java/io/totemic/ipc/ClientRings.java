@@ -9,24 +9,25 @@ import io.totemic.ipc.core.SharedRing;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.SharedFile;
+import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The three rings of one connection. Their files are in a separate directory, which belongs to the user of the client
- * and is deleted with the connection.
+ * The three rings of one connection. Their files are in a separate directory, which is deleted with the connection. The
+ * files belong to the user of the client; the directory does not, so that a client cannot put anything in their place.
  */
 final class ClientRings implements AutoCloseable {
 
     private static final String PREFIX = "qb-";
-    private static final Pattern DIRECTORY = Pattern.compile(PREFIX + "([0-9]+)-.*");
+    private static final Pattern DIRECTORY = Pattern.compile(PREFIX + "([0-9]{1,18})-[0-9]+-[0-9]+-[0-9]+");
     private static final int PAGE_BYTES = 4096;
     private static final int MARGIN_BYTES = 13;
 
@@ -61,7 +62,7 @@ final class ClientRings implements AutoCloseable {
             requests = ring("request", service, peer);
             responses = ring("response", service, peer);
             events = ring("event", service, peer);
-            SharedFile.give(directory, peer.uid(), peer.gid());
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         } catch (final IOException | RuntimeException failure) {
             close();
             throw failure;
@@ -104,36 +105,23 @@ final class ClientRings implements AutoCloseable {
     @Override
     public void close() {
         files.forEach(SharedFile::close);
-        try {
-            remove(directory);
-        } catch (final IOException kept) {
-            throw new UncheckedIOException(kept);
-        }
+        SharedFolder.remove(directory);
     }
 
     /**
-     * Deletes what processes that no longer exist have left behind.
+     * Deletes what nodes of this user that no longer exist have left behind.
      *
      * @throws IOException if the directory of the shared memory cannot be listed
      */
-    static void sweep() throws IOException {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(Host.SHARED_MEMORY, PREFIX + "*")) {
+    static void sweep(final Path folder) throws IOException {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, PREFIX + "*")) {
             for (final Path each : left) {
                 final Matcher name = DIRECTORY.matcher(each.getFileName().toString());
                 if (name.matches()
                         && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()) {
-                    remove(each);
+                    SharedFolder.remove(each);
                 }
             }
         }
-    }
-
-    private static void remove(final Path directory) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-            for (final Path file : files) {
-                Files.deleteIfExists(file);
-            }
-        }
-        Files.deleteIfExists(directory);
     }
 }

@@ -8,6 +8,7 @@ import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.ipc.core.Handshake;
 import io.totemic.ipc.linux.ClientSocket;
+import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.ServerSocket;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -130,7 +131,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
     }
 
     private void listen() throws IOException {
-        ClientRings.sweep();
+        ClientRings.sweep(Host.SHARED_MEMORY);
         for (final Service service : services) {
             final ServerSocket server = ServerSocket.listen(service.socket);
             servers.add(server);

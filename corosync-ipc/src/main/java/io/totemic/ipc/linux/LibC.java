@@ -72,8 +72,6 @@ final class LibC {
 
     static native int fchown(int descriptor, int uid, int gid);
 
-    static native int chown(String path, int uid, int gid);
-
     static native long pread(int descriptor, long buffer, long length, long from);
 
     static native long pwrite(int descriptor, long buffer, long length, long from);

@@ -60,17 +60,6 @@ public final class SharedFile extends Descriptor implements SharedRing.Memory {
         return new SharedFile(number, bytes);
     }
 
-    /**
-     * Changes the owner of a directory.
-     *
-     * @throws IOException if this process may not do that
-     */
-    public static void give(final Path path, final int uid, final int gid) throws IOException {
-        if (LibC.chown(path.toString(), uid, gid) != 0) {
-            throw new IOException(path + " cannot be given to user " + uid + " (errno " + LibC.errno() + ")");
-        }
-    }
-
     /** The semaphore at that offset of the file. */
     public SharedSemaphore semaphore(final int offset) throws IOException {
         final long address = LibC.mmap(0, bytes, LibC.PROT_READ_AND_WRITE, LibC.MAP_SHARED, number(), 0);

@@ -8,6 +8,8 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +104,11 @@ final class AeronSession implements AutoCloseable {
     static AeronSession open(
             final AeronLinkSettings settings, final LinkPort port, final LinkErrorLog errors, final Path directory) {
         port.forgetSessions();
+        try {
+            SharedFolder.createPrivate(directory);
+        } catch (final IOException taken) {
+            throw new UncheckedIOException(taken);
+        }
         final MediaDriver driver = MediaDriver.launch(driverContext(port, errors, directory));
         Aeron aeron = null;
         try {
@@ -119,11 +126,12 @@ final class AeronSession implements AutoCloseable {
             final LinkPort port, final LinkErrorLog errors, final Path directory) {
         final AtomicReference<LinkSendEndpoint> sender = new AtomicReference<>();
         return new MediaDriver.Context()
-                .aeronDirectoryName(directory.toString())
+                .aeronDirectoryName(directory.resolve("driver").toString())
                 .threadingMode(ThreadingMode.INVOKER)
                 .asyncExecutorEnabled(false)
-                .dirDeleteOnStart(true)
-                .dirDeleteOnShutdown(true)
+                // Aeron follows links when it deletes.
+                .dirDeleteOnStart(false)
+                .dirDeleteOnShutdown(false)
                 .warnIfDirectoryExists(false)
                 .errorHandler(errors)
                 .conductorBufferLength(MEBIBYTE + RingBufferDescriptor.TRAILER_LENGTH)
@@ -250,7 +258,7 @@ final class AeronSession implements AutoCloseable {
     }
 
     Path directory() {
-        return Path.of(driver.aeronDirectoryName());
+        return Path.of(driver.aeronDirectoryName()).getParent();
     }
 
     static boolean isOurStream(final int streamId) {

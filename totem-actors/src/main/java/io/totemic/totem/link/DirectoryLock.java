@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -58,7 +59,7 @@ final class DirectoryLock {
      * @throws IOException if that cannot be determined
      */
     static synchronized boolean seize(final Path directory) throws IOException {
-        return !HELD.containsKey(directory) && lock(directory, StandardOpenOption.WRITE);
+        return !HELD.containsKey(directory) && lock(directory, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
     }
 
     private static boolean lock(final Path directory, final OpenOption... how) throws IOException {

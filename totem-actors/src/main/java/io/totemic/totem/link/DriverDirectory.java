@@ -5,8 +5,8 @@
 package io.totemic.totem.link;
 
 import io.totemic.protocol.NodeId;
-import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.agrona.IoUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +35,7 @@ final class DriverDirectory {
     private static final Set<Path> LIVE = ConcurrentHashMap.newKeySet();
 
     private final String user = System.getProperty("user.name", "nobody").replaceAll("[^A-Za-z0-9_.]", "_");
-    private final Pattern ours = Pattern.compile("(totemic-" + Pattern.quote(user) + "-\\d+-(\\d+)-[0-9a-z]+)("
+    private final Pattern ours = Pattern.compile("(totemic-" + Pattern.quote(user) + "-\\d+-(\\d{1,18})-[0-9a-z]+)("
             + Pattern.quote(DirectoryLock.SUFFIX) + ")?");
     private final ToLongFunction<Path> freeBytes;
 
@@ -95,7 +94,7 @@ final class DriverDirectory {
     /** Removes a claimed directory if the driver has not done so. */
     void release(final Path claimed) {
         LIVE.remove(claimed);
-        remove(claimed);
+        SharedFolder.remove(claimed);
         try {
             DirectoryLock.release(claimed);
         } catch (final IOException leftBehind) {
@@ -114,11 +113,11 @@ final class DriverDirectory {
         try (DirectoryStream<Path> children = Files.newDirectoryStream(parent, "totemic-*")) {
             for (final Path child : children) {
                 final Matcher matcher = ours.matcher(child.getFileName().toString());
-                if (matcher.matches()) {
+                if (matcher.matches() && SharedFolder.isOwn(child)) {
                     found.put(parent.resolve(matcher.group(1)), Long.parseLong(matcher.group(2)));
                 }
             }
-        } catch (final IOException | NumberFormatException unreadable) {
+        } catch (final IOException | DirectoryIteratorException unreadable) {
             LOG.debug("Leftovers in {} were not looked for: {}", parent, unreadable.toString());
         }
         found.forEach((directory, pid) -> {
@@ -134,7 +133,7 @@ final class DriverDirectory {
         if (LIVE.contains(directory)) {
             return false;
         }
-        if (!Files.exists(DirectoryLock.fileOf(directory))) {
+        if (!SharedFolder.isOwn(DirectoryLock.fileOf(directory))) {
             // In a container a new process often has the id of the killed one.
             return pid == ProcessHandle.current().pid()
                     || !ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
@@ -144,13 +143,6 @@ final class DriverDirectory {
         } catch (final IOException unknown) {
             LOG.debug("{} is left alone: {}", directory, unknown.toString());
             return false;
-        }
-    }
-
-    private static void remove(final Path directory) {
-        final File file = directory.toFile();
-        if (file.exists()) {
-            IoUtil.delete(file, true);
         }
     }
 }

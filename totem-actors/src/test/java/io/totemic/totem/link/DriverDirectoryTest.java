@@ -5,6 +5,7 @@
 package io.totemic.totem.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
@@ -121,6 +122,32 @@ class DriverDirectoryTest {
         assertThat(first).exists();
         directories.release(first);
         assertThat(parent).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldFollowNoLinkWhenItRemovesLeftovers(@TempDir final Path elsewhere) throws Exception {
+        final Path kept = Files.createFile(elsewhere.resolve("kept"));
+        final Path leftover = Files.createDirectory(parent.resolve(directories.nameFor(SELF, deadPid)));
+        Files.createSymbolicLink(leftover.resolve("link"), elsewhere);
+        Files.createSymbolicLink(parent.resolve(directories.nameFor(SELF, deadPid)), elsewhere);
+        Files.createFile(parent.resolve("totemic-" + user() + "-1-" + "9".repeat(30) + "-0"));
+
+        directories.release(directories.claim(settings));
+
+        assertThat(kept).exists();
+        assertThat(leftover).doesNotExist();
+    }
+
+    @Test
+    void shouldLeaveWhatBelongsToAnotherUser() throws Exception {
+        assumeTrue(user().equals("root"));
+        final Path theirs = Files.createDirectory(parent.resolve(directories.nameFor(SELF, deadPid)));
+        final Path kept = Files.createFile(theirs.resolve("kept"));
+        Files.setAttribute(theirs, "unix:uid", 65534);
+
+        directories.release(directories.claim(settings));
+
+        assertThat(kept).exists();
     }
 
     private static String user() {
