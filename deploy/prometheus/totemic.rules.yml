@@ -69,6 +69,14 @@ groups:
           summary: "The replica of {{ $labels.group }} on {{ $labels.instance }} does not serve"
           description: "GET /ready gives the reason."
 
+      - alert: TotemicNoLastWill
+        expr: totemic_last_will == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A crash of {{ $labels.instance }} would be noticed only by timeouts"
+          description: "The log of the node gives the reason. The last will needs bash."
+
       - alert: TotemicSlowMembers
         expr: totemic_slow_members_backlog_bytes > 4194304
         for: 1m

@@ -37,7 +37,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -330,7 +329,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         // Reads from the kernel's generator, which does not block.
         final SecureRandom secure = new SecureRandom();
         final LastWill will = LastWill.draw(self, secure::nextLong);
-        keepWill(will, linkSettings, aeron);
+        watchHost(will, linkSettings, aeron);
         final NodeRuntime runtime = new NodeRuntime(
                 loop,
                 links,
@@ -358,24 +357,20 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
                 NodeGuardian.create(settings, runtime, protocolActors, terminated), "totemic-node", onLoop);
     }
 
-    private void keepWill(final LastWill will, final AeronLinkSettings link, final AeronLinks links) {
+    private void watchHost(final LastWill will, final AeronLinkSettings link, final AeronLinks links) {
+        journal.meter().readFramesFrom(links.frameCounts());
+        final WillKeeper keeper = new WillKeeper(will, link.port(), journal.host()::onWill);
+        links.onState(state -> {
+            journal.host().onLink(state);
+            keeper.change(state.addresses());
+        });
         if (system.settings().config().getBoolean("totemic.last-will")) {
+            keeper.start(WillKeeper.SHELLS);
             // Dismissed only after an orderly leave. A process whose node has failed may continue without it, and so
             // may whatever the node's users were doing: only the end of the process ends that.
             final CompletionStage<Done> left = terminated;
-            WillKeeper.start(will, link.port(), peers(link.addresses(), link.self()))
-                    .ifPresent(keeper -> {
-                        links.onChange(addresses -> keeper.change(peers(addresses, link.self())));
-                        left.thenRun(keeper::dismiss);
-                    });
+            left.thenRun(keeper::dismiss);
         }
-    }
-
-    private static List<String> peers(final SortedMap<NodeId, String> addresses, final NodeId self) {
-        return addresses.entrySet().stream()
-                .filter(node -> !node.getKey().equals(self))
-                .map(Map.Entry::getValue)
-                .toList();
     }
 
     private static NodeSettings protect(

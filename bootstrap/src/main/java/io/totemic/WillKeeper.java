@@ -4,17 +4,22 @@
  */
 package io.totemic;
 
+import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LastWill;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +28,16 @@ import org.slf4j.LoggerFactory;
  * system then closes the pipe between the two. While this process lives, the helper sleeps.
  *
  * <p>The helper is a shell script that sends datagrams, which only bash can. Without bash, or where both processes end
- * together, as all processes of a container do, nobody is notified, and the other nodes rely on their timeouts.
+ * together, as all processes of a container do, nobody is notified, and the other nodes rely on their timeouts. A
+ * helper that is killed is replaced.
  */
 final class WillKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger("totemic.MAIN");
-    private static final List<String> SHELLS = List.of("/bin/bash", "/usr/bin/bash", "/usr/local/bin/bash");
+    static final List<String> SHELLS = List.of("/bin/bash", "/usr/bin/bash", "/usr/local/bin/bash");
+    private static final int BY_SIGNAL = 128;
+    private static final long REPLACE_AFTER_S = 1;
+    private static final long RETRY_AFTER_S = 60;
     private static final String NOTHING_TO_TELL = "gone";
 
     /**
@@ -52,53 +61,107 @@ final class WillKeeper {
      */
     private static final Set<Process> KEPT = ConcurrentHashMap.newKeySet();
 
-    private final Process process;
+    private final LastWill will;
+    private final int port;
+    private final Consumer<Boolean> onKept;
 
-    private WillKeeper(final Process process) {
-        this.process = process;
-    }
+    // Guarded by this.
+    private Process process;
+    private String peers = "";
+    private boolean isDismissed;
 
     /**
-     * Starts a helper that keeps the will for these peers, all of which receive at {@code port}. Empty if none can run.
+     * A keeper without a helper yet.
+     *
+     * @param port where all peers receive
+     * @param onKept is told whether a helper runs
      */
-    static Optional<WillKeeper> start(final LastWill will, final int port, final Collection<String> peers) {
-        final Optional<String> shell =
-                SHELLS.stream().filter(path -> new File(path).canExecute()).findFirst();
-        if (shell.isEmpty() || peers.isEmpty()) {
-            LOG.debug(
-                    "The other nodes will not be notified when this process ends: there is no bash, or no other node");
-            return Optional.empty();
-        }
-        final ProcessBuilder builder = new ProcessBuilder(shell.get(), "-c", SCRIPT, "totemic-last-will")
+    WillKeeper(final LastWill will, final int port, final Consumer<Boolean> onKept) {
+        this.will = will;
+        this.port = port;
+        this.onKept = onKept;
+    }
+
+    /** Starts a helper with the first of these shells that exists, or warns. */
+    void start(final List<String> shells) {
+        shells.stream()
+                .filter(path -> new File(path).canExecute())
+                .findFirst()
+                .ifPresentOrElse(this::launch, () -> warn("there is no bash"));
+    }
+
+    /** Not under the lock, for which the ring loop may wait. */
+    private void launch(final String shell) {
+        final ProcessBuilder builder = new ProcessBuilder(shell, "-c", SCRIPT, "totemic-last-will")
                 .directory(new File("/"))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "LC_ALL", "C"));
         try {
-            final Process process = builder.start();
-            KEPT.add(process);
-            final WillKeeper keeper = new WillKeeper(process);
-            keeper.say(escaped(will.datagram()) + "\n" + port + "\n" + String.join(" ", peers));
-            return Optional.of(keeper);
+            final Process started = builder.start();
+            instruct(started);
+            final CompletionStage<Process> exit = started.onExit();
+            exit.thenRun(() -> {
+                KEPT.remove(started);
+                replace(
+                        shell,
+                        "its helper has ended with status " + started.exitValue(),
+                        started.exitValue() > BY_SIGNAL ? REPLACE_AFTER_S : RETRY_AFTER_S);
+            });
         } catch (final IOException refused) {
-            LOG.info("The other nodes will not be notified when this process ends: {}", refused.toString());
-            return Optional.empty();
+            replace(shell, refused.getMessage(), RETRY_AFTER_S);
         }
     }
 
-    /** Keeps the will for these peers from now on. */
-    void change(final Collection<String> peers) {
-        tell(String.join(" ", peers));
+    private synchronized void instruct(final Process started) throws IOException {
+        if (isDismissed) {
+            started.getOutputStream().close();
+            return;
+        }
+        KEPT.add(started);
+        process = started;
+        tell(escaped(will.datagram()) + "\n" + port + "\n" + peers);
+        onKept.accept(true);
+    }
+
+    private synchronized void replace(final String shell, final String reason, final long delayS) {
+        process = null;
+        if (!isDismissed) {
+            warn(reason + "; trying again in " + delayS + " s");
+            CompletableFuture.delayedExecutor(delayS, TimeUnit.SECONDS).execute(() -> launch(shell));
+        }
+    }
+
+    private void warn(final String reason) {
+        onKept.accept(false);
+        LOG.warn("This node has no last will, so the others would notice its crash only by timeouts: {}", reason);
+    }
+
+    /** Keeps the will for these nodes from now on. The shell gets no names, which it might resolve differently. */
+    synchronized void change(final Map<NodeId, InetAddress> nodes) {
+        peers = nodes.entrySet().stream()
+                .filter(node -> !node.getKey().equals(will.node()))
+                .map(node -> node.getValue().getHostAddress())
+                .collect(Collectors.joining(" "));
+        tell(peers);
     }
 
     /** The node has left the ring in an orderly way: there is nothing to announce. */
-    void dismiss() {
+    synchronized void dismiss() {
+        isDismissed = true;
         tell(NOTHING_TO_TELL);
-        KEPT.remove(process);
+    }
+
+    /** The helper, for tests. */
+    synchronized ProcessHandle helper() {
+        return process.toHandle();
     }
 
     private void tell(final String line) {
+        if (process == null) {
+            return;
+        }
         try {
             say(line);
         } catch (final IOException ended) {
@@ -107,8 +170,11 @@ final class WillKeeper {
     }
 
     /** Does what the operating system does when this process ends. */
-    void closePipe() throws IOException {
-        process.getOutputStream().close();
+    synchronized void closePipe() throws IOException {
+        isDismissed = true;
+        if (process != null) {
+            process.getOutputStream().close();
+        }
     }
 
     private void say(final String line) throws IOException {

@@ -17,8 +17,10 @@ import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,11 +29,15 @@ final class WillKeeperTest {
 
     private final LastWill will = LastWill.draw(NodeId.of(10), new Random(1)::nextLong);
 
+    private final BlockingQueue<Boolean> kept = new LinkedBlockingQueue<>();
+
     private WillKeeper start(final DatagramSocket peer) {
-        final Optional<WillKeeper> keeper =
-                WillKeeper.start(will, peer.getLocalPort(), List.of("127.0.0.1", "127.0.0.1"));
-        assumeThat(keeper).as("there is a bash here").isPresent();
-        return keeper.orElseThrow();
+        final WillKeeper keeper = new WillKeeper(will, peer.getLocalPort(), kept::add);
+        // As on a node that starts alone.
+        keeper.start(WillKeeper.SHELLS);
+        keeper.change(Map.of(NodeId.of(1), peer.getLocalAddress(), NodeId.of(2), peer.getLocalAddress()));
+        assumeThat(kept.remove()).as("there is a bash here").isTrue();
+        return keeper;
     }
 
     private static DatagramSocket peer() throws IOException {
@@ -61,7 +67,7 @@ final class WillKeeperTest {
         try (DatagramSocket peer = peer();
                 DatagramSocket next = new DatagramSocket(peer.getLocalPort(), added)) {
             final WillKeeper keeper = start(peer);
-            keeper.change(List.of("127.0.0.9"));
+            keeper.change(Map.of(NodeId.of(9), added));
             keeper.closePipe();
 
             assertThat(receive(next, 20_000)).isEqualTo(will.datagram());
@@ -77,6 +83,28 @@ final class WillKeeperTest {
             keeper.closePipe();
 
             assertThatThrownBy(() -> receive(peer, 1_000)).isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void shouldReportThatThereIsNoShell() {
+        new WillKeeper(will, 1, kept::add).start(List.of("/absent/bash"));
+
+        assertThat(kept).containsExactly(false);
+    }
+
+    @Test
+    void shouldReplaceAHelperThatWasKilledWithoutTellingAnybody() throws Exception {
+        try (DatagramSocket peer = peer()) {
+            final WillKeeper keeper = start(peer);
+
+            keeper.helper().destroyForcibly();
+
+            assertThat(kept.take()).isFalse();
+            assertThat(kept.take()).isTrue();
+            assertThatThrownBy(() -> receive(peer, 100)).isInstanceOf(SocketTimeoutException.class);
+            keeper.closePipe();
+            assertThat(receive(peer, 20_000)).isEqualTo(will.datagram());
         }
     }
 }

@@ -61,16 +61,35 @@ final class DnsLookup implements NodeLookup {
         }
     }
 
+    /** All nodes need addresses of one family: IPv4, unless more of them have IPv6. */
     private SortedMap<NodeId, String> byHost(final DirContext servers) throws NamingException, IOException {
+        final List<String> services = records(servers, settings.name(), "SRV");
+        final SortedMap<NodeId, String> overIpv4 = byHost(servers, services, "A");
+        if (overIpv4.size()
+                == services.stream().map(DnsLookup::hostOf).distinct().count()) {
+            return overIpv4;
+        }
+        final SortedMap<NodeId, String> overIpv6 = byHost(servers, services, "AAAA");
+        // A host whose records appear between the two questions must not move all others to IPv6.
+        final SortedMap<NodeId, String> again = overIpv6.isEmpty() ? overIpv4 : byHost(servers, services, "A");
+        return overIpv6.size() > again.size() ? overIpv6 : again;
+    }
+
+    /** Priority, weight, port, host. A host has a record for each port of its service. */
+    private static String hostOf(final String service) {
+        return service.substring(service.lastIndexOf(' ') + 1);
+    }
+
+    private SortedMap<NodeId, String> byHost(final DirContext servers, final List<String> services, final String type)
+            throws NamingException, IOException {
         final TreeMap<NodeId, String> nodes = new TreeMap<>();
-        for (final String service : records(servers, settings.name(), "SRV")) {
-            // Priority, weight, port, host. A host has a record for each port of its service.
-            final String host = service.substring(service.lastIndexOf(' ') + 1);
+        for (final String service : services) {
+            final String host = hostOf(service);
             final NodeId node = NodeIds.ofHost(host)
                     .orElseThrow(() -> new IOException("host " + host + " of " + settings.name()
                             + " has no number at the end of its name, as in totemic-0, that could be its node id"));
             if (!nodes.containsKey(node)) {
-                final List<String> addresses = records(servers, host, "A");
+                final List<String> addresses = records(servers, host, type);
                 if (!addresses.isEmpty()) {
                     nodes.put(node, Collections.min(addresses));
                 }
@@ -84,6 +103,10 @@ final class DnsLookup implements NodeLookup {
         for (final String address : records(servers, settings.name(), "A")) {
             // An address literal: nothing is looked up.
             nodes.put(NodeIds.ofAddress(InetAddress.getByName(address).getAddress()), address);
+        }
+        if (nodes.isEmpty() && !records(servers, settings.name(), "AAAA").isEmpty()) {
+            throw new IOException(settings.name() + " has only IPv6 addresses, from which no node ids follow:"
+                    + " set totemic.discovery.dns.type = srv");
         }
         return nodes;
     }

@@ -43,6 +43,7 @@ public final class JournalProbe implements RingProbe {
         if (step.outcome() == MembershipStep.Outcome.GATHER && cause == null) {
             cause = step.input();
         }
+        journal.meter().stepped(step);
         next.stepped(step);
     }
 
@@ -72,6 +73,7 @@ public final class JournalProbe implements RingProbe {
             if (cause != null) {
                 journal.meter().ringChanged(cause);
             }
+            journal.joins().add(regular);
             members = regular.members();
             cause = null;
         }

@@ -17,6 +17,8 @@ public final class NodeJournal {
     private final LongSupplier nowMs;
     private final AtomicReference<JournalPage> page;
     private final RingMeter meter = new RingMeter();
+    private final HostConditions host = new HostConditions();
+    private final JoinCounts joins = new JoinCounts();
 
     /** A journal that begins now. */
     public NodeJournal() {
@@ -37,6 +39,16 @@ public final class NodeJournal {
     /** What the node measures on its ring. */
     public RingMeter meter() {
         return meter;
+    }
+
+    /** What the node has or lacks on its host. */
+    public HostConditions host() {
+        return host;
+    }
+
+    /** How often each node has joined. */
+    public JoinCounts joins() {
+        return joins;
     }
 
     /** Adds an event, which has happened just now. */

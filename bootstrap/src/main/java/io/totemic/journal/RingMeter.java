@@ -5,11 +5,14 @@
 package io.totemic.journal;
 
 import io.totemic.membership.core.MembershipInput;
+import io.totemic.membership.core.MembershipStep;
+import io.totemic.membership.core.StateName;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.MessageCount;
+import io.totemic.totem.link.FrameCounts;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +44,23 @@ public final class RingMeter {
         /** Time in ns in which the ring loop should have run but did not. */
         PAUSED_NS,
         /** How much of that was garbage collection. */
-        PAUSED_FOR_GC_NS
+        PAUSED_FOR_GC_NS,
+        /** Data frames that this node has numbered. */
+        SENT_FRAMES,
+        /** How often COMMIT was entered. */
+        COMMITS,
+        /** How often RECOVERY was entered. */
+        RECOVERIES,
+        /** Tokens that were lost in OPERATIONAL. */
+        LOST_IN_OPERATIONAL,
+        /** Commit tokens that did not come in GATHER. */
+        LOST_IN_GATHER,
+        /** Tokens that were lost in COMMIT. */
+        LOST_IN_COMMIT,
+        /** Tokens that were lost in RECOVERY. */
+        LOST_IN_RECOVERY,
+        /** How often the time for a consensus ran out. */
+        CONSENSUS_TIMEOUTS
     }
 
     private final LongSupplier nowNs;
@@ -51,8 +70,11 @@ public final class RingMeter {
     private final Durations spreads = new Durations();
     private final AtomicReference<OrfToken> token = new AtomicReference<>();
 
+    private final AtomicLong tokenAtNs = new AtomicLong();
+    private final AtomicLong gathersInARow = new AtomicLong();
+    private volatile FrameCounts frames = new FrameCounts();
+
     // Only the ring loop uses these.
-    private long tokenAtNs;
     private RingId watchedRing;
     private int watchedSeq;
     private long watchedSinceNs;
@@ -105,11 +127,63 @@ public final class RingMeter {
         return counts;
     }
 
+    /** Time since the last token; 0 before the first. */
+    public long sinceTokenNs() {
+        if (token.getAcquire() == null) {
+            return 0;
+        }
+        final long atNs = tokenAtNs.getOpaque();
+        return nowNs.getAsLong() - atNs;
+    }
+
+    /** How often GATHER was entered since the last ring was formed. */
+    public long gathersInARow() {
+        return gathersInARow.get();
+    }
+
+    /** Tokens and control frames by kind. */
+    public FrameCounts frames() {
+        return frames;
+    }
+
+    /** Takes these from the links of the node. */
+    public void readFramesFrom(final FrameCounts counts) {
+        frames = counts;
+    }
+
+    void stepped(final MembershipStep step) {
+        switch (step.outcome()) {
+            case GATHER -> gathered(step);
+            case COMMIT -> add(Counter.COMMITS, 1);
+            case RECOVERY -> add(Counter.RECOVERIES, 1);
+            case OPERATIONAL -> gathersInARow.set(0);
+            default -> {}
+        }
+    }
+
+    private void gathered(final MembershipStep step) {
+        gathersInARow.incrementAndGet();
+        switch (step.input()) {
+            case CONSENSUS_DEADLINE -> add(Counter.CONSENSUS_TIMEOUTS, 1);
+            case TOKEN_LOST, GATHER_TOKEN_DEADLINE, COMMIT_TOKEN_DEADLINE -> add(lostIn(step.before()), 1);
+            default -> {}
+        }
+    }
+
+    private static Counter lostIn(final StateName state) {
+        return switch (state) {
+            case OPERATIONAL -> Counter.LOST_IN_OPERATIONAL;
+            case GATHER -> Counter.LOST_IN_GATHER;
+            case COMMIT -> Counter.LOST_IN_COMMIT;
+            case RECOVERY -> Counter.LOST_IN_RECOVERY;
+        };
+    }
+
     void tokenAccepted(final OrfToken next) {
         final long atNs = nowNs.getAsLong();
         final OrfToken last = token.getPlain();
         if (last != null && last.ringId().equals(next.ringId())) {
-            rotations.record(atNs - tokenAtNs);
+            rotations.record(atNs - tokenAtNs.getPlain());
         }
         if (watchedRing != null && !SequenceNumbers.isAfter(watchedSeq, next.aru())) {
             if (watchedRing.equals(next.ringId())) {
@@ -117,11 +191,12 @@ public final class RingMeter {
             }
             watchedRing = null;
         }
-        tokenAtNs = atNs;
+        tokenAtNs.setOpaque(atNs);
         token.setRelease(next);
     }
 
     void originated(final RegularMessage frame) {
+        add(Counter.SENT_FRAMES, 1);
         if (frame.isEncapsulated()) {
             return;
         }

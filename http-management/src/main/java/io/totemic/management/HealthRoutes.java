@@ -6,6 +6,7 @@ package io.totemic.management;
 
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
+import io.totemic.journal.HostConditions;
 import io.totemic.membership.core.StateName;
 import java.util.Map;
 import java.util.Objects;
@@ -23,17 +24,23 @@ import org.apache.pekko.management.javadsl.CheckResult;
 import org.apache.pekko.management.javadsl.HealthChecks;
 
 /**
- * {@code GET /ready}: 200 while the node is in state OPERATIONAL and all its replicas serve, else 503.
- * {@code GET /alive}: 200 as long as the ring loop responds. Both also need the checks that the application has
- * registered with Pekko Management.
+ * {@code GET /ready}: 200 while the node lacks nothing on its host, is in state OPERATIONAL and all its replicas serve,
+ * else 503. {@code GET /alive}: 200 as long as the ring loop responds. Both also need the checks that the application
+ * has registered with Pekko Management.
  */
 final class HealthRoutes extends AllDirectives {
 
     private final ViewQuestion question;
     private final Replicas replicas;
+    private final HostConditions host;
     private final HealthChecks checks;
 
-    HealthRoutes(final ActorSystem<?> system, final ViewQuestion question, final Replicas replicas) {
+    HealthRoutes(
+            final ActorSystem<?> system,
+            final ViewQuestion question,
+            final Replicas replicas,
+            final HostConditions host) {
+        this.host = host;
         this.question = Objects.requireNonNull(question, "question");
         this.replicas = Objects.requireNonNull(replicas, "replicas");
         checks = new HealthChecks(
@@ -60,11 +67,12 @@ final class HealthRoutes extends AllDirectives {
         replicas.status().stream()
                 .filter(replica -> !replica.isServing())
                 .forEach(replica -> notServing.put(replica.group(), replica.reason()));
-        return state == StateName.OPERATIONAL && notServing.isEmpty() && failedCheck.isEmpty()
+        final String problem = host.problem();
+        return state == StateName.OPERATIONAL && problem.isEmpty() && notServing.isEmpty() && failedCheck.isEmpty()
                 ? JsonAnswers.of(StatusCodes.OK, new HealthView("ready", state.name()))
                 : JsonAnswers.of(
                         StatusCodes.SERVICE_UNAVAILABLE,
-                        new HealthView("not ready", state.name(), notServing, failedCheck));
+                        new HealthView("not ready", state.name(), notServing, failedCheck, problem));
     }
 
     private static HttpResponse alive(final ClusterView view, final String failedCheck) {

@@ -15,13 +15,20 @@ import java.util.Map;
  * @param state state of the membership protocol
  * @param notServing for the group of each replica on the node that does not serve, the reason; omitted if there is none
  * @param failedCheck what a check of the application reports; omitted if all have passed
+ * @param hostProblem what the node lacks on its host, such as its port; omitted if it lacks nothing
  */
-@JsonPropertyOrder({"status", "state", "notServing", "failedCheck"})
+@JsonPropertyOrder({"status", "state", "notServing", "failedCheck", "hostProblem"})
 public record HealthView(
         String status,
         String state,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notServing,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String failedCheck) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String failedCheck,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String hostProblem) {
+    /** For a node that lacks nothing on its host. */
+    public HealthView(
+            final String status, final String state, final Map<String, String> notServing, final String failedCheck) {
+        this(status, state, notServing, failedCheck, "");
+    }
 
     /** For an application whose checks have all passed. */
     public HealthView(final String status, final String state, final Map<String, String> notServing) {

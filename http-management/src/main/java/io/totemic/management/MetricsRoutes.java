@@ -49,7 +49,8 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 snapshot.lease().remaining(),
                 node.replicas().status(),
                 node.journal().page(),
-                node.journal().meter()));
+                node.journal().meter(),
+                node.journal().host()));
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {

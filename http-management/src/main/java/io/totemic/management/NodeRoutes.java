@@ -84,7 +84,9 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
 
     /** For a server on which Pekko Management does not answer probes; called before the first request. */
     void addHealth() {
-        final Route health = new HealthRoutes(system, question, node.replicas()).routes();
+        final Route health = new HealthRoutes(
+                        system, question, node.replicas(), node.journal().host())
+                .routes();
         add("/ready", health);
         add("/alive", health);
     }

@@ -74,4 +74,12 @@ class DnsLookupTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("host node.ring.test. of ring.test has no number at the end of its name");
     }
+
+    @Test
+    void shouldFindHostsThatHaveOnlyIpv6() throws Exception {
+        server.add("node-0", "fd00::7");
+
+        assertThat(lookup(RecordType.SRV).nodes()).isEqualTo(Map.of(NodeId.of(1), "fd00::7"));
+        assertThatThrownBy(lookup(RecordType.A)::nodes).hasMessageContaining("type = srv");
+    }
 }

@@ -7,6 +7,7 @@ package io.totemic.management.metrics;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.cpg.core.CpgCounters;
+import io.totemic.journal.HostConditions;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.RingMeter;
 import io.totemic.protocol.group.GroupMember;
@@ -28,4 +29,5 @@ public record MetricSources(
         Duration lease,
         List<Replicas.Status> replicas,
         JournalPage journal,
-        RingMeter meter) {}
+        RingMeter meter,
+        HostConditions host) {}

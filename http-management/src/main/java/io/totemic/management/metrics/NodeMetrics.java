@@ -128,6 +128,10 @@ public final class NodeMetrics {
     }
 
     private void disturbances() {
+        families.gauge(
+                "last_will",
+                "1 if the other nodes will be told when this process ends, else 0.",
+                isOne(sources.host().isWillKept()));
         final JournalPage journal = sources.journal();
         families.counter(
                 "pauses",

@@ -67,7 +67,7 @@ final class DeployedMetricsTest {
                 "promtool is not installed (Debian package prometheus)");
         assertThat(promtool(null, "test", "rules", RULES + "/totemic.rules.test.yml"))
                 .contains("SUCCESS");
-        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("10 rules found");
+        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("11 rules found");
 
         final StringBuilder rules = new StringBuilder("groups:\n- name: dashboard\n  rules:\n");
         for (final String query : queries()) {
@@ -144,6 +144,7 @@ final class DeployedMetricsTest {
                 Duration.ofSeconds(1),
                 List.of(new Replicas.Status("orders", true, "")),
                 journal.page(),
-                journal.meter()));
+                journal.meter(),
+                new NodeJournal().host()));
     }
 }

@@ -19,14 +19,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * A DNS server for one service on loopback: SRV records for its name, and A records for that and its hosts. Answers
- * over UDP, with some ten hosts at most.
+ * A DNS server for one service on loopback: SRV records for its name, and A or AAAA records for that and its hosts.
+ * Answers over UDP, with some ten hosts at most.
  *
  * <p>Source: RFC 1035, 4; RFC 2782.
  */
 public final class NameServer implements AutoCloseable {
 
     private static final int A = 1;
+    private static final int AAAA = 28;
     private static final int SRV = 33;
     private static final int LONGEST_BYTES = 512;
     private static final int HEADER_BYTES = 12;
@@ -54,7 +55,7 @@ public final class NameServer implements AutoCloseable {
         return socket.getLocalAddress().getHostAddress() + ":" + socket.getLocalPort();
     }
 
-    /** Lists a host, such as {@code node-0}, with an IPv4 address. */
+    /** Lists a host, such as {@code node-0}, with an IPv4 or IPv6 address. */
     public void add(final String host, final String address) {
         addresses.put(host + "." + service, address);
     }
@@ -102,9 +103,10 @@ public final class NameServer implements AutoCloseable {
         final List<byte[]> records = new ArrayList<>();
         if (type == SRV && name.equals(service)) {
             addresses.keySet().forEach(host -> records.add(service(host)));
-        } else if (type == A) {
+        } else if (type == A || type == AAAA) {
             for (final Map.Entry<String, String> host : addresses.entrySet()) {
-                if (name.equals(service) || name.equals(host.getKey())) {
+                if ((name.equals(service) || name.equals(host.getKey()))
+                        && host.getValue().contains(":") == (type == AAAA)) {
                     records.add(InetAddress.getByName(host.getValue()).getAddress());
                 }
             }

@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,11 +51,13 @@ public final class AeronLinks implements Links {
     private static final int LONGEST_DATA_FRAME_BYTES = 65504 - 32;
     private static final long SOCKET_READING_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long RESUBSCRIBE_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long INSPECTION_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long REBUILD_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final LinkPort port;
     private final DriverDirectory directories;
     private final LinkCounters counters = new LinkCounters();
+    private final FrameCounts frameCounts = new FrameCounts();
     private final SocketWatch watch = new SocketWatch();
     private final OutgoingQueue queue;
     private final ControlledMessageHandler queueSender = OutgoingQueue.handlerFor(this::sendQueued);
@@ -68,7 +71,7 @@ public final class AeronLinks implements Links {
     private Path directory;
     private Receiver receiver;
     private long nextRebuildNs = System.nanoTime();
-    private Consumer<SortedMap<NodeId, String>> onChange = addresses -> {};
+    private long nextInspectionNs = System.nanoTime();
     private boolean isChanged;
     private boolean isResubscribing;
     private long resubscribeByNs;
@@ -117,12 +120,18 @@ public final class AeronLinks implements Links {
         port.change(addresses);
         findPeers();
         isChanged = true;
-        onChange.accept(addresses);
     }
 
-    /** Sets who is told when the nodelist has changed, on the loop. Called before the loop uses these links. */
-    public void onChange(final Consumer<SortedMap<NodeId, String>> listener) {
-        onChange = listener;
+    /**
+     * Tells {@code listener} the state now, and each change of it on the loop. Called before the loop uses these links.
+     */
+    public void onState(final Consumer<LinkState> listener) {
+        port.onState(listener);
+    }
+
+    @Override
+    public FrameCounts frameCounts() {
+        return frameCounts;
     }
 
     /**
@@ -133,7 +142,7 @@ public final class AeronLinks implements Links {
      */
     public static Optional<String> refusalOf(final String host, final int port) {
         try (DatagramChannel socket = DatagramChannel.open()) {
-            socket.bind(new InetSocketAddress(InetAddress.getAllByName(host)[0], port));
+            socket.bind(new InetSocketAddress(PeerAddresses.ownAmong(List.of(InetAddress.getAllByName(host))), port));
             return Optional.empty();
         } catch (final UnknownHostException unknown) {
             return Optional.of("cannot resolve " + host);
@@ -236,8 +245,9 @@ public final class AeronLinks implements Links {
             return 0;
         }
         try {
-            port.tend(System.nanoTime());
-            if (session == null || session.isDead()) {
+            final long nowNs = System.nanoTime();
+            port.tend(nowNs);
+            if (session == null || session.isDead() || isCleanedAway(nowNs)) {
                 return rebuild();
             }
             if (isChanged) {
@@ -260,6 +270,19 @@ public final class AeronLinks implements Links {
             closeSession();
             return 1;
         }
+    }
+
+    /** Without its directory the driver keeps the streams that it has, but could never accept another one. */
+    private boolean isCleanedAway(final long nowNs) {
+        if (nowNs - nextInspectionNs < 0) {
+            return false;
+        }
+        nextInspectionNs = nowNs + INSPECTION_INTERVAL_NS;
+        final boolean isGone = !session.hasItsDirectories();
+        if (isGone) {
+            LOG.warn("Somebody has removed files in {}; they are created again", directory);
+        }
+        return isGone;
     }
 
     private void sendAwaited(final int peer, final boolean isToken, final DirectBuffer frame, final int length) {

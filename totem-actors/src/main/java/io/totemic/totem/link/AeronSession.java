@@ -10,6 +10,7 @@ import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
@@ -255,6 +256,12 @@ final class AeronSession implements AutoCloseable {
 
     Aeron client() {
         return aeron;
+    }
+
+    boolean hasItsDirectories() {
+        return SharedFolder.isOwn(directory())
+                && Files.isDirectory(Path.of(driver.aeronDirectoryName(), "images"))
+                && Files.isDirectory(Path.of(driver.aeronDirectoryName(), "publications"));
     }
 
     Path directory() {

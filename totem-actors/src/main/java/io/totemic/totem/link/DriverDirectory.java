@@ -55,7 +55,7 @@ final class DriverDirectory {
     /** A directory that does not exist yet, in a place with enough space; {@link #release} removes it. */
     Path claim(final AeronLinkSettings settings) {
         final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        Path parent = settings.driverDirectory().orElse(SHARED_MEMORY);
+        Path parent = settings.driverDirectory().orElseGet(() -> defaultParent(settings));
         removeLeftovers(parent);
         final long free = freeBytes.applyAsLong(parent);
         if (free < settings.neededBytes()) {
@@ -69,6 +69,19 @@ final class DriverDirectory {
             removeLeftovers(parent);
         }
         return claimIn(parent, settings.self());
+    }
+
+    /**
+     * A service has a directory in which no other user has a say. It shares its space with the system, so some is left.
+     */
+    private Path defaultParent(final AeronLinkSettings settings) {
+        final String own = System.getProperty(SharedFolder.RUN_DIRECTORY_PROPERTY);
+        if (own == null) {
+            return SHARED_MEMORY;
+        }
+        removeLeftovers(SHARED_MEMORY);
+        removeLeftovers(Path.of(own));
+        return freeBytes.applyAsLong(Path.of(own)) >= 2 * settings.neededBytes() ? Path.of(own) : SHARED_MEMORY;
     }
 
     private Path claimIn(final Path parent, final NodeId self) {

@@ -167,19 +167,24 @@ public final class FrameAdapter implements LoopDuty {
         // Data frames go first, because the link received them first.
         flushBatch();
         if (message instanceof OrfToken token) {
+            publisher.counts().onReceived(FrameCounts.Kind.ORF_TOKEN);
             tracker.tell(new TrackerCommand.TokenReceived(token));
         } else if (message instanceof Join join) {
+            publisher.counts().onReceived(FrameCounts.Kind.JOIN);
             if (join.isLeave()) {
                 intake.hasLeft(join.sender());
             }
             membership.tell(new MembershipActor.JoinReceived(join));
         } else if (message instanceof CommitToken token) {
+            publisher.counts().onReceived(FrameCounts.Kind.COMMIT_TOKEN);
             membership.tell(new MembershipActor.CommitTokenReceived(token));
         } else if (message instanceof MergeDetect mergeDetect) {
+            publisher.counts().onReceived(FrameCounts.Kind.MERGE_DETECT);
             membership.tell(new MembershipActor.MergeDetectReceived(mergeDetect));
         } else if (message instanceof Nodelist nodelist) {
             membership.tell(new MembershipActor.NodelistReceived(nodelist));
         } else if (message instanceof TokenHoldCancel cancel) {
+            publisher.counts().onReceived(FrameCounts.Kind.TOKEN_HOLD_CANCEL);
             holder.tell(new HolderCommand.HoldCancelReceived(cancel));
         }
     }

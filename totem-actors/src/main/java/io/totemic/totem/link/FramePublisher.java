@@ -40,6 +40,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     private static final int NODES_IN_FRAME = 8;
 
     private final Links links;
+    private final FrameCounts counts;
     private final NodeId self;
     private final EnvelopeCodec envelopes;
     private final long epoch;
@@ -65,6 +66,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
             final long epoch,
             final RingTime time) {
         this.links = links;
+        counts = links.frameCounts();
         this.self = self;
         this.envelopes = envelopes;
         this.epoch = epoch;
@@ -81,16 +83,19 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
 
     @Override
     public void sendToken(final NodeId target, final OrfToken token) {
+        counts.onSent(FrameCounts.Kind.ORF_TOKEN);
         unicast(target, token);
     }
 
     @Override
     public void sendCommitToken(final NodeId target, final CommitToken token) {
+        counts.onSent(FrameCounts.Kind.COMMIT_TOKEN);
         unicast(target, token);
     }
 
     @Override
     public void broadcastJoin(final Join join) {
+        counts.onSent(FrameCounts.Kind.JOIN);
         lastJoin = join;
         lastJoinNs = time.nowNs();
         ownFrames.addLast(join);
@@ -99,11 +104,13 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
 
     @Override
     public void broadcastMergeDetect(final MergeDetect message) {
+        counts.onSent(FrameCounts.Kind.MERGE_DETECT);
         links.broadcastControl(buffer, 0, sealed(FrameStreams.CONTROL, message, EnvelopeCodec.EVERYBODY));
     }
 
     @Override
     public void broadcastTokenHoldCancel(final TokenHoldCancel message) {
+        counts.onSent(FrameCounts.Kind.TOKEN_HOLD_CANCEL);
         links.broadcastControl(buffer, 0, sealed(FrameStreams.CONTROL, message, EnvelopeCodec.EVERYBODY));
     }
 
@@ -183,6 +190,10 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         final Deque<TotemMessage> taken = ownFrames;
         ownFrames = new ArrayDeque<>();
         return taken;
+    }
+
+    FrameCounts counts() {
+        return counts;
     }
 
     long sentDataFrames() {

@@ -58,6 +58,8 @@ final class LinkPort implements AutoCloseable {
     private int refusedRows;
     private boolean isTakenReported;
     private Consumer<LastWill> heir = will -> {};
+    private Consumer<LinkState> stateListener = state -> {};
+    private LinkState reported;
     private long nextOpenNs = System.nanoTime();
 
     /**
@@ -150,7 +152,34 @@ final class LinkPort implements AutoCloseable {
         if (nowNs - nextOpenNs >= 0) {
             nextOpenNs = nowNs + OPEN_INTERVAL_NS;
             openWhenFree(nowNs);
+            report();
         }
+    }
+
+    void onState(final Consumer<LinkState> listener) {
+        stateListener = listener;
+        reported = null;
+        report();
+    }
+
+    private void report() {
+        final LinkState state = new LinkState(addresses.resolved(), problem());
+        if (!state.equals(reported)) {
+            reported = state;
+            stateListener.accept(state);
+        }
+    }
+
+    private String problem() {
+        final InetSocketAddress wanted = addresses.own();
+        if (socket.isOpen()) {
+            return "";
+        }
+        if (wanted == null) {
+            return "the name of this node cannot be resolved";
+        }
+        return "UDP port " + wanted.getPort() + " of " + wanted.getAddress().getHostAddress()
+                + (isTakenReported ? " is used by another process" : " is not open: this host lacks that address");
     }
 
     /** The node is already running, so it goes on waiting even if the port is taken. */

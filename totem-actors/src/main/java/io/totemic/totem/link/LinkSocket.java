@@ -154,7 +154,7 @@ final class LinkSocket implements AutoCloseable {
     }
 
     /** Whether this host has the address, so that some port can be bound there. */
-    private static boolean isHere(final InetAddress address) {
+    static boolean isHere(final InetAddress address) {
         try (DatagramChannel any = DatagramChannel.open(
                 address instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET)) {
             any.bind(new InetSocketAddress(address, 0));

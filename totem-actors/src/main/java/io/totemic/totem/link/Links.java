@@ -84,6 +84,11 @@ public interface Links extends AutoCloseable {
     /** Ends the current sleep, or the next one if there is none. Called by any thread. */
     default void wake() {}
 
+    /** Where the user of these links counts its frames. Asked for once; by default, nobody reads the counts. */
+    default FrameCounts frameCounts() {
+        return new FrameCounts();
+    }
+
     @Override
     void close();
 }

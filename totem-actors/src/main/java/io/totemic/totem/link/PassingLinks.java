@@ -83,4 +83,9 @@ public abstract class PassingLinks implements Links {
     public void close() {
         links.close();
     }
+
+    @Override
+    public FrameCounts frameCounts() {
+        return links.frameCounts();
+    }
 }

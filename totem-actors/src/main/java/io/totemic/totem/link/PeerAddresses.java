@@ -10,7 +10,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The nodes of the nodelist and their addresses. Names are resolved by a separate thread, because that may take as long
  * as a resolver likes. Names that are not known yet are looked up again and again, and so are those of peers that are
- * not heard, because they may come back with another address.
+ * not heard, because they may come back with another address. So is the name of this node while it leads elsewhere.
  *
  * <p>Each node has a number, from 0 on, in the order in which nodes were listed. It keeps the number as long as the
  * link exists, even if it is removed and listed again. So what refers to a number remains valid when the nodelist
@@ -109,8 +112,8 @@ final class PeerAddresses implements AutoCloseable {
                     && !IPV4_LITERAL.matcher(host).matches();
         }
 
-        boolean isToBeLookedUp(final boolean isSelf) {
-            return host != null && (!isResolved || (!isSelf && !isHeard && isName()));
+        boolean isToBeLookedUp(final boolean isInDoubt) {
+            return host != null && (!isResolved || (isInDoubt && isName()));
         }
     }
 
@@ -200,6 +203,17 @@ final class PeerAddresses implements AutoCloseable {
         }
     }
 
+    /** The addresses that are known. */
+    Map<NodeId, InetAddress> resolved() {
+        final Map<NodeId, InetAddress> resolved = new HashMap<>();
+        for (final Entry entry : entries) {
+            if (entry.known != null) {
+                resolved.put(entry.node, entry.known.getAddress());
+            }
+        }
+        return resolved;
+    }
+
     /** Address of this node; null while it is not known. */
     InetSocketAddress own() {
         return entries[self].known;
@@ -255,7 +269,7 @@ final class PeerAddresses implements AutoCloseable {
             while (isToBeContinued()) {
                 lookUpAll();
                 firstLookups.countDown();
-                Thread.sleep(isComplete() ? AWAY_INTERVAL_MS : UNKNOWN_INTERVAL_MS);
+                Thread.sleep(isComplete() && !isMisplaced(entries) ? AWAY_INTERVAL_MS : UNKNOWN_INTERVAL_MS);
             }
         } catch (final InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -265,20 +279,45 @@ final class PeerAddresses implements AutoCloseable {
     /** Looks up this node first, because addresses of peers must be of the same family. */
     private void lookUpAll() {
         final Entry[] current = entries;
-        if (current[self].isToBeLookedUp(true)) {
+        if (current[self].isToBeLookedUp(current[self].isName() && isMisplaced(current))) {
             lookUp(current[self]);
         }
         for (final Entry entry : current) {
-            if (entry != current[self] && entry.isToBeLookedUp(false)) {
+            if (entry != current[self] && entry.isToBeLookedUp(!entry.isHeard)) {
                 lookUp(entry);
             }
         }
         warnOfLoopback(current);
     }
 
+    /** Whether this node has an address at which its peers cannot reach this host, as a stale answer gives it. */
+    private boolean isMisplaced(final Entry[] current) {
+        final InetSocketAddress own = current[self].known;
+        return own == null || !LinkSocket.isHere(own.getAddress()) || isAloneOnLoopback(current);
+    }
+
+    private boolean isAloneOnLoopback(final Entry[] current) {
+        final InetSocketAddress own = current[self].known;
+        return own != null
+                && own.getAddress().isLoopbackAddress()
+                && Stream.of(current)
+                        .anyMatch(entry ->
+                                entry.known != null && !entry.known.getAddress().isLoopbackAddress());
+    }
+
+    /** The first address that this host has, of either family, and on loopback only if there is no other. */
+    static InetAddress ownAmong(final List<InetAddress> candidates) {
+        return candidates.stream()
+                .filter(LinkSocket::isHere)
+                .min(Comparator.comparing(InetAddress::isLoopbackAddress))
+                .orElse(candidates.get(0));
+    }
+
     private void lookUp(final Entry entry) {
         try {
-            final InetSocketAddress found = new InetSocketAddress(choose(names.lookUp(entry.host)), port);
+            final List<InetAddress> candidates = names.lookUp(entry.host);
+            final InetSocketAddress found = new InetSocketAddress(
+                    entry.node.equals(node(self)) ? ownAmong(candidates) : choose(candidates), port);
             final InetSocketAddress before = entry.known;
             if (!found.equals(before)) {
                 entry.found(found);
@@ -342,20 +381,13 @@ final class PeerAddresses implements AutoCloseable {
 
     /** Warns if the name of this node means a loopback address; Debian maps a host's own name to 127.0.1.1. */
     private void warnOfLoopback(final Entry[] current) {
-        final InetSocketAddress own = current[self].known;
-        if (isLoopbackReported || own == null || !own.getAddress().isLoopbackAddress()) {
-            return;
-        }
-        for (final Entry entry : current) {
-            if (entry.known != null && !entry.known.getAddress().isLoopbackAddress()) {
-                isLoopbackReported = true;
-                LOG.warn(
-                        "{}, the address of this node, resolves to {}, which no other host can reach: put the real"
-                                + " address into /etc/hosts or the nodelist",
-                        current[self].host,
-                        own.getAddress().getHostAddress());
-                return;
-            }
+        if (!isLoopbackReported && isAloneOnLoopback(current)) {
+            isLoopbackReported = true;
+            LOG.warn(
+                    "{}, the address of this node, resolves to {}, which no other host can reach: put the real"
+                            + " address into /etc/hosts or the nodelist",
+                    current[self].host,
+                    current[self].known.getAddress().getHostAddress());
         }
     }
 

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * nothing there. So only what belongs to the user of this process is removed, and no link is ever followed.
  */
 public final class SharedFolder {
+    /** System property: a private directory in memory, which links prefer to the shared ones. */
+    public static final String RUN_DIRECTORY_PROPERTY = "io.totemic.run-directory";
+
     private static final Logger LOG = LoggerFactory.getLogger(SharedFolder.class);
 
     private static volatile UserPrincipal ownUser;

@@ -18,10 +18,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -374,5 +376,41 @@ final class AeronLinksTest {
         assertThat(two.smallTermBytes()).isEqualTo(64 * 1024);
         assertThat(most.smallTermBytes()).isEqualTo(128 * 1024);
         assertThat(most.smallMtuBytes()).isEqualTo(8 * 1024);
+    }
+
+    @Test
+    void shouldReportAMissingPortUntilTheOwnNameIsNoLongerStale() throws Exception {
+        final AtomicReference<String> answer = new AtomicReference<>("198.51.100.3");
+        final AtomicReference<LinkState> state = new AtomicReference<>();
+        try (AeronLinks links = new AeronLinks(
+                LinkBench.settings(1, 1, 35421, WINDOW, EACH, Optional.empty())
+                        .with(new TreeMap<>(Map.of(NodeId.of(1), "pod"))),
+                LinkHost.system().with((LinkHost.NameLookup) name -> List.of(InetAddress.getByName(answer.get()))))) {
+            links.onState(state::set);
+            assertThat(state.get().problem()).contains("198.51.100.3 is not open");
+
+            answer.set("127.0.0.3");
+            while (!state.get().problem().isEmpty()) {
+                links.drive();
+                Thread.sleep(10);
+            }
+
+            assertThat(links.port().own()).isEqualTo(new InetSocketAddress("127.0.0.3", 35421));
+        }
+    }
+
+    @Test
+    void shouldAcceptNewStreamsAfterItsFilesWereCleanedAway() {
+        try (LinkBench bench = new LinkBench(2, 35411, WINDOW, EACH)) {
+            SharedFolder.remove(bench.node(2).session().directory());
+            bench.node(2).resubscribe();
+
+            bench.await(() -> bench.node(2).counters().get(Counter.REBUILDS) > 0);
+            bench.await(() -> {
+                bench.node(1).multicastData(LinkBench.frame(7, 64), 0, 64);
+                return bench.data.get(1).contains(7);
+            });
+            assertThat(bench.node(2).session().directory()).exists();
+        }
     }
 }

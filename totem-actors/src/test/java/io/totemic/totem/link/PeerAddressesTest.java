@@ -166,4 +166,14 @@ final class PeerAddressesTest {
             assertThat(received()).isEmpty();
         }
     }
+
+    @Test
+    void shouldTakeTheOwnAddressThatThisHostHas() {
+        names.put("db1", List.of("2001:db8::1", "198.51.100.1", "127.0.0.1"));
+        names.put("db2", List.of("2001:db8::2", "127.0.0.2"));
+        try (PeerAddresses addresses = addresses("db1", "db2")) {
+            assertThat(of(addresses, 0)).isEqualTo("127.0.0.1");
+            assertThat(of(addresses, 1)).isEqualTo("127.0.0.2");
+        }
+    }
 }

@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.journal;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkState;
+import java.net.InetAddress;
+import java.util.Map;
+
+/** What a node has or lacks on its host at the moment. Safe from any thread. */
+public final class HostConditions {
+    private volatile LinkState link = new LinkState(Map.of(), "");
+    private volatile boolean isWillKept;
+    private volatile boolean areClientsRequired;
+    private volatile String clientsProblem = "their sockets are not open yet";
+
+    HostConditions() {}
+
+    /** The link has opened its port, or found other addresses. */
+    public void onLink(final LinkState state) {
+        link = state;
+    }
+
+    /** The addresses that the link uses. */
+    public Map<NodeId, InetAddress> addresses() {
+        return link.addresses();
+    }
+
+    /** The process that keeps the last will has started or ended. */
+    public void onWill(final boolean isKept) {
+        isWillKept = isKept;
+    }
+
+    /** Whether the other nodes will be told when this process ends. */
+    public boolean isWillKept() {
+        return isWillKept;
+    }
+
+    /** From now on, the node is ready only while it serves Corosync's clients. */
+    public void requireClients() {
+        areClientsRequired = true;
+    }
+
+    /** Sets why Corosync's clients are not served; empty if they are. */
+    public void onClients(final String problem) {
+        clientsProblem = problem;
+    }
+
+    /** Why the node is of no use, whatever ring it is on; empty if it lacks nothing. */
+    public String problem() {
+        final String ofLink = link.problem();
+        final String ofClients = clientsProblem;
+        return ofLink.isEmpty() && areClientsRequired && !ofClients.isEmpty()
+                ? "clients are not served: " + ofClients
+                : ofLink;
+    }
+}
