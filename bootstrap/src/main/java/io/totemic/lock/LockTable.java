@@ -41,7 +41,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *       describes. After the loss of a node, only the locks that it held wait for the takeover delay.
  * </ul>
  *
- * <p>The locks are in memory, at most 64 MiB of them: about a million with short keys.
+ * <p>The locks are in memory, about 900 bytes of heap each. Their encoded table has at most 64 MiB.
  *
  * <p>Like all actors, safe from any thread.
  */

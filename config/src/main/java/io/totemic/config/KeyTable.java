@@ -137,7 +137,7 @@ final class KeyTable {
             subsys | string | | | | If set, the keys are treated as part of logging.logger_subsys for this subsystem.
 
             [system]
-            state_dir | string | | | | Directory of the ring-id file.
+            state_dir | string | | | | Directory of all that a node stores: ring sequence, roster, durable state, flight recorder.
 
             [uidgid]
             uid | string | | | | User, by name or number, whose programs may connect with Corosync's client libraries; root always may. The section may be repeated, also in files in the directory uidgid.d.

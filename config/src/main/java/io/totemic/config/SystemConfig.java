@@ -11,7 +11,7 @@ import java.util.Objects;
  *
  * <p>Source: corosync.conf(5), system.
  *
- * @param stateDir directory of the ring-id file; empty if not set
+ * @param stateDir directory of all that the node stores; empty if not set
  */
 public record SystemConfig(String stateDir) {
 
