@@ -30,7 +30,10 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     private static final int REQUESTS_AT_ONCE = 64;
     private static final int FLUSH_DELAY_MAX_MS = 32;
 
-    /** A client whose ring has been full for this long is disconnected, so that it no longer blocks its group. */
+    /** What may wait for a client of a service without back-pressure. */
+    private static final long BACKLOG_MAX_BYTES = 8L * 1024 * 1024;
+
+    /** A client that holds others back and reads nothing for this long is disconnected. */
     private static final long HANGS_NS = TimeUnit.SECONDS.toNanos(10);
 
     private enum Turn {
@@ -90,6 +93,16 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
         return false;
     }
 
+    /** Whether others have to wait until this client reads. If not, it may take as long as it likes. */
+    boolean isHoldingBack() {
+        return false;
+    }
+
+    /** Whether more waits for this client than the node can keep. */
+    boolean isOverflowing() {
+        return channel.waitingBytes() > BACKLOG_MAX_BYTES;
+    }
+
     /** Called when all requests that could be handled have been. */
     void onServed() {}
 
@@ -143,12 +156,21 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
         if (!isLeft || channel.receivedEvents() != before) {
             flushDelayMs = 1;
             lastReadNs = System.nanoTime();
+        } else if (!isHoldingBack()) {
+            lastReadNs = System.nanoTime();
         } else if (System.nanoTime() - lastReadNs > HANGS_NS && channel.waitingEvents() > 0) {
             LOG.warn(
                     "Process {} has read nothing for {} s while {} events wait for it: it is disconnected",
                     channel.socket().peer().pid(),
                     TimeUnit.NANOSECONDS.toSeconds(HANGS_NS),
                     channel.waitingEvents());
+            channel.drop();
+        }
+        if (isOverflowing()) {
+            LOG.warn(
+                    "Process {} is {} bytes of events behind: it is disconnected",
+                    channel.socket().peer().pid(),
+                    channel.waitingBytes());
             channel.drop();
         }
         if (isLeft && !isFlushComing) {

@@ -28,12 +28,7 @@ final class ClientRings implements AutoCloseable {
 
     private static final String PREFIX = "qb-";
     private static final Pattern DIRECTORY = Pattern.compile(PREFIX + "([0-9]{1,18})-[0-9]+-[0-9]+-[0-9]+");
-    private static final int PAGE_BYTES = 4096;
-    private static final int MARGIN_BYTES = 13;
-
-    /** Client and server calculate this size independently. */
-    private static final int DATA_BYTES =
-            (Handshake.MESSAGE_MAX_BYTES + MARGIN_BYTES + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+    private static final int DATA_BYTES = Handshake.RING_BYTES;
 
     /** All clients are served by one thread. */
     private static final ThreadLocal<SharedRing.Scratch> SCRATCH =

@@ -43,6 +43,13 @@ record ClusterAddresses(int link, SortedMap<NodeId, InetAddress> addresses) {
         return new ClusterAddresses(link, addresses);
     }
 
+    /** The same, corrected by the addresses that the link uses: it goes on resolving names. */
+    ClusterAddresses with(final Map<NodeId, InetAddress> current) {
+        final TreeMap<NodeId, InetAddress> corrected = new TreeMap<>(addresses);
+        corrected.putAll(current);
+        return new ClusterAddresses(link, corrected);
+    }
+
     /** The address of a node in numeric form; empty if it has none. */
     String text(final NodeId node) {
         final InetAddress address = addresses.get(node);

@@ -5,7 +5,9 @@
 package io.totemic.ipc;
 
 import io.totemic.cmap.Cmap;
+import io.totemic.cmap.core.CmapStore;
 import io.totemic.cmap.core.CmapValue;
+import io.totemic.cmap.core.WritableKeys;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.CmapMessages;
 import io.totemic.ipc.core.tool.CmapInput;
@@ -88,7 +90,18 @@ final class CmapTool implements Tool {
                         : change(replyTo -> new Cmap.Set(map(call), key, input.value(), replyTo)))
                 .thenApply(result -> result == ClientError.OK
                         ? ToolAnswer.of("")
-                        : ToolAnswer.failed("Failed to set key " + key + ". Error CS_ERR_" + result + "\n"));
+                        : ToolAnswer.failed(
+                                "Failed to set key " + key + ". Error CS_ERR_" + result + "\n" + remedy(key, result)));
+    }
+
+    /** For the settings that Corosync would have accepted. */
+    private static String remedy(final String key, final ClientError result) {
+        if (result != ClientError.ACCESS || CmapStore.isReadOnly(key) || !WritableKeys.isSetting(key)) {
+            return "";
+        }
+        return key.equals("quorum.expected_votes")
+                ? "Use corosync-quorumtool -e\n"
+                : "Change it in corosync.conf on all hosts, and run corosync-cfgtool -R\n";
     }
 
     private CompletionStage<String> deleteBelow(final CmapRequest.Call call, final List<String> prefixes) {

@@ -84,7 +84,7 @@ public final class CorosyncClients {
         final CompletableFuture<Done> listening = new CompletableFuture<>();
         system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
             try {
-                configuration.open(node.self());
+                configuration.open(node.self(), node.journal().host());
                 final ActorRef<Object> service = system.systemActorOf(
                         service(node, configuration, control, prefix, listening),
                         "totemic-clients",
@@ -136,6 +136,7 @@ public final class CorosyncClients {
                             node, configuration, cmap, context.getSelf().narrow()),
                     "runtime-keys",
                     here);
+            context.spawn(DebugKey.create(control, cmap), "debug-key", here);
             final Admission admission = new Admission(Users.own());
             final QuorumNews news = new QuorumNews();
             final Map<String, Tool> tools = Map.of(

@@ -64,6 +64,8 @@ final class CpgConnection extends ClientConnection {
 
     private final TotemicNode node;
     private final Set<ProcessInGroup> members;
+    private final ZeroCopyBuffers buffers =
+            new ZeroCopyBuffers(channel().socket().peer());
     private final Outbox outbox = new Outbox();
     private final PartsOfMessage parts = new PartsOfMessage();
     private final Map<Long, Iterator<Next>> iterators = new HashMap<>();
@@ -139,6 +141,17 @@ final class CpgConnection extends ClientConnection {
     }
 
     @Override
+    boolean isHoldingBack() {
+        return takenBytes >= WINDOW_BYTES;
+    }
+
+    /** The window bounds what waits. */
+    @Override
+    boolean isOverflowing() {
+        return false;
+    }
+
+    @Override
     int requestBytes(final int id) {
         return CpgMessages.requestBytes(id);
     }
@@ -158,6 +171,12 @@ final class CpgConnection extends ClientConnection {
                 send(parts.take());
                 respond(CpgMessages.done(id, error));
             }
+            case CpgMessages.ZERO_COPY_ALLOCATE ->
+                respond(CpgMessages.done(id, buffers.adopt(CpgMessages.bufferPath(request))));
+            case CpgMessages.ZERO_COPY_FREE ->
+                respond(CpgMessages.done(id, buffers.free(CpgMessages.freedBuffer(request))));
+            case CpgMessages.ZERO_COPY_MULTICAST ->
+                respond(CpgMessages.done(id, sendBuffer(CpgMessages.handle(request))));
             case CpgMessages.MEMBERSHIP -> {
                 final String name = CpgMessages.group(request);
                 askGroups(groups -> CpgMessages.membership(groups.groups.getOrDefault(name, List.of())));
@@ -248,6 +267,15 @@ final class CpgConnection extends ClientConnection {
         if (message != null && group != null) {
             outbox.add(message);
         }
+    }
+
+    private ClientError sendBuffer(final long handle) {
+        if (group == null) {
+            return ClientError.NOT_EXIST;
+        }
+        final byte[] message = buffers.message(handle);
+        send(message);
+        return message == null ? ClientError.INVALID_PARAM : ClientError.OK;
     }
 
     private void doBehindSends(final Runnable task) {
@@ -406,6 +434,7 @@ final class CpgConnection extends ClientConnection {
 
     @Override
     void onClosed() {
+        buffers.close();
         members.remove(membership);
     }
 }

@@ -29,4 +29,7 @@ public interface NodeControl {
 
     /** Opens the log files again after they were moved away. False if that is not possible. */
     boolean reopenLogs();
+
+    /** Switches the debug lines of the log on or off. */
+    default void logDebugLines(final boolean isOn) {}
 }

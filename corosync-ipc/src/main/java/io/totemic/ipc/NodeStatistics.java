@@ -8,17 +8,39 @@ import io.totemic.ClusterView;
 import io.totemic.TotemicNode;
 import io.totemic.cmap.Statistics;
 import io.totemic.cmap.core.CmapValue;
+import io.totemic.journal.Durations;
+import io.totemic.journal.RingMeter;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.OrfToken;
+import io.totemic.totem.link.FrameCounts;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The counters of the node, under Corosync's names where the meaning is the same, and which nodes it can reach. Source:
  * cmap_keys(7), stats.srp and stats.knet.
  */
 final class NodeStatistics implements Statistics {
+
+    private static final String RING = "stats.srp.";
+    private static final Map<String, FrameCounts.Kind> FRAMES = Map.of(
+            "orf_token", FrameCounts.Kind.ORF_TOKEN,
+            "memb_commit_token", FrameCounts.Kind.COMMIT_TOKEN,
+            "memb_join", FrameCounts.Kind.JOIN,
+            "memb_merge_detect", FrameCounts.Kind.MERGE_DETECT,
+            "token_hold_cancel", FrameCounts.Kind.TOKEN_HOLD_CANCEL);
+    private static final Map<String, RingMeter.Counter> COUNTERS = Map.of(
+            "mcast_tx", RingMeter.Counter.SENT_FRAMES,
+            "commit_entered", RingMeter.Counter.COMMITS,
+            "recovery_entered", RingMeter.Counter.RECOVERIES,
+            "operational_token_lost", RingMeter.Counter.LOST_IN_OPERATIONAL,
+            "gather_token_lost", RingMeter.Counter.LOST_IN_GATHER,
+            "commit_token_lost", RingMeter.Counter.LOST_IN_COMMIT,
+            "recovery_token_lost", RingMeter.Counter.LOST_IN_RECOVERY,
+            "consensus_timeouts", RingMeter.Counter.CONSENSUS_TIMEOUTS);
 
     private final TotemicNode node;
     private final ServedConfiguration configuration;
@@ -36,18 +58,38 @@ final class NodeStatistics implements Statistics {
         clients.addTo(keys);
         return node.view().thenApply(view -> {
             addTo(keys, view);
+            addTo(keys, node.journal().meter());
             addLinksTo(keys, view);
             return keys;
         });
     }
 
     private static void addTo(final Map<String, CmapValue> keys, final ClusterView view) {
-        final String ring = "stats.srp.";
-        keys.put(ring + "gather_entered", CmapValue.u64(view.membership().gatherEntered()));
-        keys.put(ring + "operational_entered", CmapValue.u64(view.membership().operationalEntered()));
-        keys.put(ring + "mcast_rx", CmapValue.u64(view.tracker().receivedFrames()));
-        keys.put(ring + "mcast_retx", CmapValue.u64(view.tracker().retransmittedFrames()));
-        keys.put(ring + "rx_msg_dropped", CmapValue.u64(view.droppedFrames()));
+
+        keys.put(RING + "gather_entered", CmapValue.u64(view.membership().gatherEntered()));
+        keys.put(RING + "operational_entered", CmapValue.u64(view.membership().operationalEntered()));
+        keys.put(RING + "mcast_rx", CmapValue.u64(view.tracker().receivedFrames()));
+        keys.put(RING + "mcast_retx", CmapValue.u64(view.tracker().retransmittedFrames()));
+        keys.put(RING + "rx_msg_dropped", CmapValue.u64(view.droppedFrames()));
+    }
+
+    private static void addTo(final Map<String, CmapValue> keys, final RingMeter meter) {
+        FRAMES.forEach((name, kind) -> {
+            keys.put(RING + name + "_tx", CmapValue.u64(meter.frames().sent(kind)));
+            keys.put(RING + name + "_rx", CmapValue.u64(meter.frames().received(kind)));
+        });
+        COUNTERS.forEach((name, counter) -> keys.put(RING + name, CmapValue.u64(meter.get(counter))));
+        keys.put(RING + "continuous_gather", CmapValue.u32(meter.gathersInARow()));
+        keys.put(
+                RING + "time_since_token_last_received",
+                CmapValue.u64(TimeUnit.NANOSECONDS.toMillis(meter.sinceTokenNs())));
+        final Durations.Snapshot rotations = meter.rotations().snapshot();
+        keys.put(
+                RING + "mtt_rx_token",
+                CmapValue.u32(TimeUnit.NANOSECONDS.toMillis(rotations.sumNs() / Math.max(1, rotations.count()))));
+        keys.put(
+                RING + "avg_backlog_calc",
+                CmapValue.u32(meter.token().map(OrfToken::backlogMessages).orElse(0)));
     }
 
     /** {@code corosync-notifyd} uses these keys to report links that fail and recover. */
@@ -55,8 +97,11 @@ final class NodeStatistics implements Statistics {
         final ClusterAddresses cluster = configuration.addresses();
         for (final NodeId each : cluster.addresses().keySet()) {
             final String link = "stats.knet.node" + each + ".link" + cluster.link() + ".";
-            keys.put(
-                    link + "connected", CmapValue.u8(view.membership().members().contains(each) ? 1 : 0));
+            final int connected = view.membership().members().contains(each) ? 1 : 0;
+            final int joins = node.journal().joins().latest().getOrDefault(each, 0);
+            keys.put(link + "connected", CmapValue.u8(connected));
+            keys.put(link + "up_count", CmapValue.u32(joins));
+            keys.put(link + "down_count", CmapValue.u32(Math.max(0, joins - connected)));
             keys.put(link + "enabled", CmapValue.u8(1));
         }
     }

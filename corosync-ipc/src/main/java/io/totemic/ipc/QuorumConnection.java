@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service quorum. */
 final class QuorumConnection extends ClientConnection {
 
-    private final QuorumNews news = new QuorumNews();
+    private final QuorumNews news;
     private boolean isSecondModel;
     private boolean isTracking;
 
@@ -30,6 +30,7 @@ final class QuorumConnection extends ClientConnection {
 
     private QuorumConnection(final ActorContext<Object> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
+        news = new QuorumNews(node.journal().joins()::on);
         node.quorum().subscribe(context.getSelf().narrow());
     }
 

@@ -12,6 +12,8 @@ import io.totemic.ipc.core.tool.QuorumReport;
 import io.totemic.ipc.core.tool.QuorumRequest;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.UncountedReport;
+import io.totemic.protocol.QuorumStatus;
+import io.totemic.quorum.VoteQuorum;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -19,7 +21,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Answers calls of {@code corosync-quorumtool}. */
 final class QuorumTool implements Tool {
@@ -46,6 +51,9 @@ final class QuorumTool implements Tool {
         if (request instanceof QuorumRequest.Answered answered) {
             return CompletableFuture.completedFuture(answered.answer());
         }
+        if (request instanceof QuorumRequest.Monitor) {
+            return null;
+        }
         if (!news.isCounted()) {
             return CompletableFuture.completedFuture(UncountedReport.of(news.status(), names.get(), request));
         }
@@ -62,13 +70,40 @@ final class QuorumTool implements Tool {
         }
         return CompletableFuture.completedFuture(
                 request instanceof QuorumRequest.Show show
-                        ? QuorumReport.of(
-                                news.status(),
-                                names.get(),
-                                show,
-                                DATE.format(ZonedDateTime.now(ZoneId.systemDefault())))
+                        ? report(news.status(), show)
                         // No device can be registered by clients, so there is none to be removed.
                         : ToolAnswer.of(""));
+    }
+
+    @Override
+    public Behavior<VoteQuorum.VerdictChanged> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
+        return QuorumRequest.parse(arguments) instanceof QuorumRequest.Monitor monitor
+                ? monitor(monitor.show(), printer)
+                : null;
+    }
+
+    private Behavior<VoteQuorum.VerdictChanged> monitor(
+            final QuorumRequest.Show show, final Consumer<ToolAnswer> printer) {
+        return Behaviors.setup(context -> {
+            if (!news.isCounted()) {
+                printer.accept(ToolAnswer.of("\nQuorum is not configured - cannot monitor\n"));
+                printer.accept(UncountedReport.of(news.status(), names.get(), show));
+                return Behaviors.stopped();
+            }
+            final QuorumNews seen = new QuorumNews();
+            node.quorum().subscribe(context.getSelf());
+            return Behaviors.receiveMessage(changed -> {
+                if (seen.take(changed.status()) && (seen.isChanged() || seen.isExpectationChanged())) {
+                    printer.accept(ToolAnswer.of(report(seen.status(), show).output()
+                            + (show.format().isJson() ? "" : "\n")));
+                }
+                return Behaviors.same();
+            });
+        });
+    }
+
+    private ToolAnswer report(final QuorumStatus status, final QuorumRequest.Show show) {
+        return QuorumReport.of(status, names.get(), show, DATE.format(ZonedDateTime.now(ZoneId.systemDefault())));
     }
 
     private static ToolAnswer answer(final ClientError result, final String failure) {

@@ -35,7 +35,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
     private final ServedConfiguration configuration;
     private final ActorRef<Cmap.Command> cmap;
     private final ActorRef<RingKnown> listener;
-    private final QuorumNews news = new QuorumNews();
+    private final QuorumNews news;
     private final Map<NodeId, Integer> joins = new HashMap<>();
 
     /** The behaviour. {@code listener} receives {@link RingKnown} once. */
@@ -54,6 +54,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
             final ActorRef<Cmap.Command> cmap,
             final ActorRef<RingKnown> listener) {
         super(context);
+        news = new QuorumNews(node.journal().joins()::on);
         this.node = node;
         this.configuration = configuration;
         this.cmap = cmap;
@@ -84,7 +85,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
             keys.put(prefix + "join_count", CmapValue.u32(joins.merge(joined, 1, Integer::sum)));
             keys.put(prefix + "status", CmapValue.string("joined"));
         }
-        for (final NodeId left : news.left()) {
+        for (final NodeId left : news.left().minus(news.joined())) {
             keys.put("runtime.members." + left + ".status", CmapValue.string("left"));
         }
         if (news.isCounted()) {

@@ -7,9 +7,11 @@ package io.totemic.ipc;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapType;
 import io.totemic.cmap.core.CmapValue;
+import io.totemic.cmap.core.WritableKeys;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.core.tool.ClusterNames;
+import io.totemic.journal.HostConditions;
 import io.totemic.protocol.NodeId;
 import java.util.Collections;
 import java.util.Optional;
@@ -31,13 +33,13 @@ public final class ServedConfiguration {
     private static final String ERROR = "config.reload_error_message";
     private static final int OK = 1;
 
-    private ClusterConfig cluster;
+    private volatile ClusterConfig cluster;
     private SortedMap<String, WrittenKeys.Value> written;
-    private NodeId self;
+    private volatile NodeId self;
     private ActorRef<Cmap.Command> cmap;
     private SortedMap<String, CmapValue> keys = Collections.emptySortedMap();
     private volatile ClusterAddresses addresses;
-    private volatile ClusterNames names;
+    private volatile HostConditions host;
 
     /**
      * The configuration at the start of a node.
@@ -51,14 +53,15 @@ public final class ServedConfiguration {
     }
 
     /** Resolves the names of the nodes, which may take long. Called before clients are served. */
-    synchronized void open(final NodeId node) {
+    synchronized void open(final NodeId node, final HostConditions conditions) {
+        host = conditions;
         self = node;
         resolve();
     }
 
     private void resolve() {
         addresses = ClusterAddresses.of(cluster);
-        names = addresses.names(cluster, self);
+
         keys = ConfigurationKeys.of(cluster, self, written);
     }
 
@@ -68,11 +71,11 @@ public final class ServedConfiguration {
     }
 
     ClusterAddresses addresses() {
-        return addresses;
+        return addresses.with(host.addresses());
     }
 
     ClusterNames names() {
-        return names;
+        return addresses().names(cluster, self);
     }
 
     synchronized String transport() {
@@ -102,6 +105,8 @@ public final class ServedConfiguration {
         }
         final TreeMap<String, CmapValue> changes = new TreeMap<>();
         keys.keySet().forEach(key -> changes.put(key, null));
+        // What a client has set ends with a reload.
+        changes.put(WritableKeys.DEBUG, null);
         resolve();
         changes.putAll(keys);
         publish(ERROR, null);

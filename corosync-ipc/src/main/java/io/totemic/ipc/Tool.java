@@ -23,7 +23,7 @@ interface Tool {
      * An actor that passes an answer to {@code printer} each time there is something to print, until it stops or is
      * stopped; null if these arguments do not request that.
      */
-    default Behavior<Object> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
+    default Behavior<?> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
         return null;
     }
 }

@@ -9,12 +9,7 @@ import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
-import io.totemic.ipc.linux.ServerSocket;
 import io.totemic.quorum.VoteQuorum;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +30,7 @@ import org.slf4j.LoggerFactory;
 final class ToolActor extends AbstractBehavior<Object> {
 
     private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
-    private static final Path NAMESPACE = Path.of("/proc/self/ns/net");
+
     private static final int CALLS_AT_ONCE = 64;
     private static final int SEND_DELAY_MS = 5;
 
@@ -55,15 +50,14 @@ final class ToolActor extends AbstractBehavior<Object> {
     private final ActorRef<Object> self;
     private final Map<String, Tool> tools;
     private final Admission admission;
-    private final Path path;
-    private final ServerSocket server;
+    private final ToolSocket server;
     private final QuorumNews news;
 
     /** The calls with one answer, from the oldest. */
     private final ArrayDeque<ToolCall> calls = new ArrayDeque<>();
 
     /** The calls with a stream of answers, and the actors that produce them. */
-    private final Map<ToolCall, ActorRef<Object>> watches = new HashMap<>();
+    private final Map<ToolCall, ActorRef<?>> watches = new HashMap<>();
 
     /**
      * Listens for tools. No other process may serve clients in this network namespace, because the socket of an earlier
@@ -79,20 +73,7 @@ final class ToolActor extends AbstractBehavior<Object> {
             final Map<String, Tool> tools,
             final Admission admission,
             final String prefix) {
-        return Behaviors.setup(context -> {
-            try {
-                final Path path = Path.of(ToolProtocol.socket(
-                        prefix, Files.readSymbolicLink(NAMESPACE).toString()));
-                Files.deleteIfExists(path);
-                final ServerSocket server = ServerSocket.listen(path);
-                // Who may use it is decided for each call, as for other clients.
-                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
-                return new ToolActor(context, node, news, tools, admission, path, server);
-            } catch (final IOException failure) {
-                LOG.warn("Totemic's own tools are not served: {}", failure.toString());
-                return Behaviors.stopped();
-            }
-        });
+        return Behaviors.setup(context -> new ToolActor(context, node, news, tools, admission, prefix));
     }
 
     private ToolActor(
@@ -101,15 +82,13 @@ final class ToolActor extends AbstractBehavior<Object> {
             final QuorumNews news,
             final Map<String, Tool> tools,
             final Admission admission,
-            final Path path,
-            final ServerSocket server) {
+            final String prefix) {
         super(context);
         this.news = news;
         this.tools = tools;
         this.admission = admission;
-        this.path = path;
-        this.server = server;
         self = context.getSelf();
+        server = new ToolSocket(prefix, node.journal().host(), () -> self.tell(new Connecting()));
         node.quorum().subscribe(self.narrow());
     }
 
@@ -119,7 +98,7 @@ final class ToolActor extends AbstractBehavior<Object> {
                 .onMessage(VoteQuorum.VerdictChanged.class, changed -> {
                     final boolean isFirst = news.isEmpty();
                     if (news.take(changed.status()) && isFirst) {
-                        loop.watch(server, () -> self.tell(new Connecting()));
+                        server.keepOpen();
                     }
                     return this;
                 })
@@ -199,13 +178,13 @@ final class ToolActor extends AbstractBehavior<Object> {
     }
 
     private void watch(final ToolCall call, final Tool tool, final List<String> arguments) {
-        final Behavior<Object> watcher = tool.watch(arguments, answer -> self.tell(new Answered(call, answer)));
+        final Behavior<?> watcher = tool.watch(arguments, answer -> self.tell(new Answered(call, answer)));
         if (watcher == null || watches.size() == CALLS_AT_ONCE) {
             end(call);
             return;
         }
         calls.remove(call);
-        final ActorRef<Object> watching = getContext().spawnAnonymous(watcher, DispatcherSelector.sameAsParent());
+        final ActorRef<?> watching = getContext().spawnAnonymous(watcher, DispatcherSelector.sameAsParent());
         watches.put(call, watching);
         getContext().watchWith(watching, new Over(call));
     }
@@ -228,7 +207,7 @@ final class ToolActor extends AbstractBehavior<Object> {
         if (!call.socket().isClosed()) {
             loop.close(call.socket());
             calls.remove(call);
-            final ActorRef<Object> watcher = watches.remove(call);
+            final ActorRef<?> watcher = watches.remove(call);
             if (watcher != null) {
                 getContext().stop(watcher);
             }
@@ -236,13 +215,8 @@ final class ToolActor extends AbstractBehavior<Object> {
     }
 
     private void close() {
-        loop.close(server);
+        server.close();
         calls.forEach(call -> loop.close(call.socket()));
         watches.keySet().forEach(call -> loop.close(call.socket()));
-        try {
-            Files.deleteIfExists(path);
-        } catch (final IOException kept) {
-            LOG.warn("{} cannot be deleted: {}", path, kept.toString());
-        }
     }
 }

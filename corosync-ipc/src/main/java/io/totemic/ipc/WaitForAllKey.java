@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
+import io.totemic.cmap.core.WritableKeys;
 import io.totemic.quorum.core.VoteChange;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WaitForAllKey {
 
-    static final String KEY = "quorum.cancel_wait_for_all";
+    static final String KEY = WritableKeys.CANCEL_WAIT_FOR_ALL;
 
     private static final Logger LOG = LoggerFactory.getLogger("totemic.VOTEQ");
 

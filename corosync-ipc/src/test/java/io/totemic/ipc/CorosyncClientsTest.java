@@ -20,6 +20,7 @@ import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.LocalClient;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.SendResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -275,9 +276,17 @@ class CorosyncClientsTest {
         }
     }
 
+    private static Path toolSocket() throws IOException {
+        final String namespace =
+                Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString();
+        return Path.of(
+                RunDirectory.prepare().isPresent()
+                        ? ToolProtocol.runSocket(PREFIX, namespace)
+                        : ToolProtocol.socket(PREFIX, namespace));
+    }
+
     private static SocketChannel open(final byte[] request) throws Exception {
-        final Path namespace = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
-        final Path socket = Path.of(ToolProtocol.socket(PREFIX, namespace.toString()));
+        final Path socket = toolSocket();
         for (int i = 0; i < 300 && !Files.exists(socket); i++) {
             TimeUnit.MILLISECONDS.sleep(100);
         }
@@ -338,6 +347,113 @@ class CorosyncClientsTest {
             }
         }
         shouldAnswerWhatStandsInTheConfiguration();
+    }
+
+    @Test
+    void shouldOpenTheSocketForToolsAgainWhenItIsRemoved() throws Exception {
+        cmapctl("-g", "totem.version");
+        Files.delete(toolSocket());
+
+        assertThat(cmapctl("-g", "totem.version").output()).contains("= 2");
+    }
+
+    @Test
+    void shouldRefuseKeysThatWouldHaveNoEffect() throws Exception {
+        assertThat(cmapctl("-s", "totem.token", "u32", "10000").errors()).contains("CS_ERR_ACCESS", "cfgtool -R");
+        assertThat(cmapctl("-s", "quorum.expected_votes", "u32", "5").errors()).contains("quorumtool -e");
+        assertThat(cmapctl("-s", "runtime.force_gather", "str", "yes").errors()).contains("CS_ERR_ACCESS");
+        assertThat(cmapctl("-d", "quorum.provider").errors()).contains("CS_ERR_ACCESS");
+        assertThat(cmapctl("-s", "logging.debug", "u8", "1").errors()).contains("CS_ERR_INVALID_PARAM");
+        assertThat(cmapctl("-s", "uidgid.uid.7", "u32", "1").errors()).contains("CS_ERR_INVALID_PARAM");
+    }
+
+    @Test
+    void shouldCountWhatTheRingDoes() throws Exception {
+        final String counted = cmapctl("-m", "stats", "stats.srp.").output();
+
+        for (final String key : List.of("orf_token_tx", "orf_token_rx", "memb_join_tx", "commit_entered", "mcast_tx")) {
+            assertThat(counted).containsPattern(key + " .u64. = [1-9]");
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldMonitorQuorum() throws Exception {
+        try (SocketChannel node = open(ToolProtocol.request("watch", List.of("quorumtool", "-m")))) {
+            assertThat(next(Channels.newInputStream(node)).output())
+                    .contains("Quorate:          Yes")
+                    .endsWith("\n\n");
+        }
+    }
+
+    @Test
+    void shouldWaitForAStalledClientUnlessItHoldsItsGroupBack() throws Exception {
+        try (LocalClient patient = connect("cpg");
+                LocalClient blocking = connect("cpg")) {
+            flood(patient, "little", 20);
+            flood(blocking, "much", 100);
+
+            for (int i = 0; i < 600 && Files.exists(blocking.directory()); i++) {
+                TimeUnit.MILLISECONDS.sleep(100);
+            }
+
+            assertThat(blocking.directory()).doesNotExist();
+            for (int i = 0; i < 20; i++) {
+                assertThat(patient.event().getInt(160)).isEqualTo(100_000);
+            }
+        }
+    }
+
+    private static void flood(final LocalClient client, final String name, final int messages) throws Exception {
+        final ByteGroup group = totemic.joinBytes(name, events -> {}, Runnable::run, 0)
+                .toCompletableFuture()
+                .get(30, TimeUnit.SECONDS);
+        client.call(join(name));
+        client.event();
+        for (int i = 0; i < messages; i++) {
+            while (group.multicast(new byte[100_000]).toCompletableFuture().get(30, TimeUnit.SECONDS)
+                    instanceof SendResult.TryAgain) {
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
+        }
+        group.leave();
+    }
+
+    @Test
+    void shouldSendFromAZeroCopyBufferAndTakeNoOtherFile() throws Exception {
+        final Path name = Path.of("/dev/shm/corosync_zerocopy-%06x"
+                .formatted(ProcessHandle.current().pid()));
+        final Path other = Files.writeString(directory.resolve("other"), "untouched");
+        try (LocalClient client = connect("cpg")) {
+            client.call(join("zero"));
+            client.event();
+            assertThat(client.call(allocate(other)).getInt(16)).isEqualTo(7);
+            assertThat(client.call(allocate(Files.createSymbolicLink(name, other)))
+                            .getInt(16))
+                    .isEqualTo(11);
+            assertThat(other).hasContent("untouched");
+            Files.delete(name);
+            try (RandomAccessFile buffer = new RandomAccessFile(name.toFile(), "rw")) {
+                assertThat(client.call(allocate(name)).getInt(16)).isEqualTo(1);
+                assertThat(name).doesNotExist();
+                final byte[] send =
+                        LocalClient.request(CpgMessages.ZERO_COPY_MULTICAST, 24).byteArray();
+                buffer.seek(8);
+                buffer.readFully(send, 16, 8);
+                buffer.write(message("hello"));
+
+                assertThat(client.call(send).getInt(16)).isEqualTo(1);
+                assertThat(client.event().getStringWithoutLengthAscii(184, 5)).isEqualTo("hello");
+                buffer.setLength(58);
+                assertThat(client.call(send).getInt(16)).isEqualTo(7);
+            }
+        }
+    }
+
+    private static byte[] allocate(final Path file) {
+        final UnsafeBuffer request = LocalClient.request(CpgMessages.ZERO_COPY_ALLOCATE, 152);
+        request.putStringWithoutLengthAscii(24, file.toString());
+        return request.byteArray();
     }
 
     private static LocalClient connect(final String service) throws Exception {

@@ -125,7 +125,18 @@ public final class CpgMessages {
         return request.s32(152);
     }
 
-    /** The iterator in a request. */
+    /** The file in {@link #ZERO_COPY_ALLOCATE}. */
+    public static String bufferPath(final ClientRequest request) {
+        final String field = request.text(24, NAME_BYTES, NAME_BYTES);
+        return field.substring(0, Math.max(0, field.indexOf(0)));
+    }
+
+    /** The buffer in {@link #ZERO_COPY_FREE}. */
+    public static long freedBuffer(final ClientRequest request) {
+        return request.u64(24);
+    }
+
+    /** The iterator or buffer in a request. */
     public static long handle(final ClientRequest request) {
         return request.u64(16);
     }

@@ -23,6 +23,12 @@ public final class Handshake {
     /** All client libraries request this length. */
     public static final int MESSAGE_MAX_BYTES = 1024 * 1024;
 
+    /** Size of the data of a ring: a whole number of pages, whether they have 4, 16 or 64 KiB. */
+    public static final int RING_BYTES = MESSAGE_MAX_BYTES + 64 * 1024;
+
+    /** The client adds a margin of 13 bytes to this, and rounds it up to its pages: always to {@link #RING_BYTES}. */
+    private static final int GRANTED_BYTES = RING_BYTES - 1024;
+
     private static final int AUTHENTICATE = -1;
     private static final int WANTED_OFFSET = 16;
     private static final int ERROR_OFFSET = 16;
@@ -49,7 +55,7 @@ public final class Handshake {
         final byte[] answer = answer(0);
         final ByteBuffer buffer = ByteBuffer.wrap(answer).order(ByteOrder.nativeOrder());
         buffer.putInt(TYPE_OFFSET, SHARED_MEMORY);
-        buffer.putInt(MAX_OFFSET, MESSAGE_MAX_BYTES);
+        buffer.putInt(MAX_OFFSET, GRANTED_BYTES);
         int at = PATHS_OFFSET;
         for (final String path : new String[] {requests, responses, events}) {
             buffer.put(at, path.getBytes(StandardCharsets.UTF_8));

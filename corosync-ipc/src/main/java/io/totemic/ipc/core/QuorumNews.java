@@ -4,10 +4,15 @@
  */
 package io.totemic.ipc.core;
 
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RingId;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * The last quorum decision, as it is reported to clients. While a new ring is being formed nothing is reported, and the
@@ -15,8 +20,21 @@ import io.totemic.protocol.QuorumVerdict;
  */
 public final class QuorumNews {
 
+    private final Function<RingId, Map<NodeId, Integer>> joinCounts;
     private QuorumStatus last;
     private QuorumStatus before;
+    private Map<NodeId, Integer> lastJoins = Map.of();
+    private NodeSet stayed = NodeSet.EMPTY;
+
+    /** For a user that does not care who has been away between two decisions. */
+    public QuorumNews() {
+        this(ring -> Map.of());
+    }
+
+    /** {@code joinCounts} tells for a ring how often each node had joined by then. */
+    public QuorumNews(final Function<RingId, Map<NodeId, Integer>> joinCounts) {
+        this.joinCounts = joinCounts;
+    }
 
     /** Receives a quorum status. Returns whether it contains a decision. */
     public boolean take(final QuorumStatus status) {
@@ -25,6 +43,13 @@ public final class QuorumNews {
         }
         before = last;
         last = status;
+        final Map<NodeId, Integer> joins = isNewRing() ? joinCounts.apply(status.ringId()) : lastJoins;
+        if (before != null) {
+            stayed = NodeSet.copyOf(before.members().and(last.members()).asList().stream()
+                    .filter(node -> Objects.equals(joins.get(node), lastJoins.get(node)))
+                    .toList());
+        }
+        lastJoins = joins;
         return true;
     }
 
@@ -64,13 +89,16 @@ public final class QuorumNews {
                 && last.verdict().expectedVotes() != before.verdict().expectedVotes();
     }
 
-    /** The nodes that are on the last ring and were not on the one before; none on the first ring. */
+    /** The nodes on the last ring that have not been here since the one before; none on the first ring. */
     public NodeSet joined() {
-        return before == null ? NodeSet.EMPTY : last.members().minus(before.members());
+        return before == null ? NodeSet.EMPTY : last.members().minus(stayed);
     }
 
-    /** The nodes that were on the previous ring and are not on the last one. */
+    /**
+     * The nodes that were on the previous ring and have gone since. One that is back already has also joined: dlm then
+     * renews its connection.
+     */
     public NodeSet left() {
-        return before == null ? NodeSet.EMPTY : before.members().minus(last.members());
+        return before == null ? NodeSet.EMPTY : before.members().minus(stayed);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc.linux;
 
+import com.sun.jna.Native;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ public final class Host {
 
     /** Where libqb keeps its shared memory. */
     public static final Path SHARED_MEMORY = Path.of("/dev/shm");
+
+    private static final long CLIENT_BYTES = 4L * 1024 * 1024;
 
     private Host() {}
 
@@ -31,11 +34,29 @@ public final class Host {
         if (!Files.isWritable(SHARED_MEMORY)) {
             return Optional.of(SHARED_MEMORY + " is not writable");
         }
-        try {
-            LibC.gnu_get_libc_version();
-            return Optional.empty();
-        } catch (final LinkageError otherLibrary) {
-            return Optional.of("the GNU C library cannot be called: " + otherLibrary.getMessage());
+        if (SHARED_MEMORY.toFile().getTotalSpace() > 0 && SHARED_MEMORY.toFile().getUsableSpace() < CLIENT_BYTES) {
+            return Optional.of(SHARED_MEMORY + " is full: each client needs 4 MiB there");
+        }
+        return Library.PROBLEM;
+    }
+
+    /** Keeps the first failure: later attempts say only that a class cannot be initialised. */
+    private static final class Library {
+        private static final Optional<String> PROBLEM = load();
+
+        private static Optional<String> load() {
+            try {
+                Native.getLastError();
+            } catch (final LinkageError notLoaded) {
+                return Optional.of("the native library of JNA cannot be loaded (is its folder mounted noexec?): "
+                        + notLoaded.getMessage());
+            }
+            try {
+                LibC.gnu_get_libc_version();
+                return Optional.empty();
+            } catch (final LinkageError otherLibrary) {
+                return Optional.of("the GNU C library cannot be called: " + otherLibrary.getMessage());
+            }
         }
     }
 }

@@ -23,6 +23,7 @@ final class LibC {
     static final int O_RDWR = 2;
     static final int O_CREAT = 0x40;
     static final int O_EXCL = 0x80;
+    static final int O_NOFOLLOW = System.getProperty("os.arch").equals("aarch64") ? 0x8000 : 0x20000;
     static final int PROT_READ_AND_WRITE = 3;
     static final int MAP_SHARED = 1;
     static final int MSG_DONTWAIT = 0x40;

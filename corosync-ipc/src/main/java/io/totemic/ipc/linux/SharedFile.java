@@ -6,7 +6,9 @@ package io.totemic.ipc.linux;
 
 import io.totemic.ipc.core.SharedRing;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A file that another process maps into its memory. Buffers passed to it must be outside the heap. */
@@ -53,11 +55,34 @@ public final class SharedFile extends Descriptor implements SharedRing.Memory {
      * @throws IOException if the file cannot be opened
      */
     static SharedFile open(final Path path, final int bytes) throws IOException {
-        final int number = LibC.open(path.toString(), LibC.O_RDWR | LibC.SOCK_CLOEXEC, 0);
+        final int number =
+                LibC.open(path.toString(), LibC.O_RDWR | LibC.O_NOFOLLOW | LibC.SOCK_NONBLOCK | LibC.SOCK_CLOEXEC, 0);
         if (number < 0) {
             throw new IOException(path + " cannot be opened (errno " + LibC.errno() + ")");
         }
         return new SharedFile(number, bytes);
+    }
+
+    /**
+     * Opens a file that a client has created, and removes its name.
+     *
+     * @throws IOException unless it is a plain file of that user, with no other name
+     */
+    public static SharedFile adopt(final Path path, final int uid) throws IOException {
+        final SharedFile file = open(path, 0);
+        try {
+            // Of the file that is open: the name may lead to another one by now.
+            final Map<String, Object> found =
+                    Files.readAttributes(Path.of("/proc/self/fd/" + file.number()), "unix:uid,nlink,isRegularFile");
+            if (!found.equals(Map.of("uid", uid, "nlink", 1, "isRegularFile", true))) {
+                throw new IOException(path + " is not a plain file of user " + uid);
+            }
+            Files.deleteIfExists(path);
+            return file;
+        } catch (final IOException refused) {
+            file.close();
+            throw refused;
+        }
     }
 
     /** The semaphore at that offset of the file. */

@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -41,9 +42,7 @@ public final class NodeCall implements Closeable {
      * @throws IOException if no node serves tools on this host
      */
     public static NodeCall open(final String tool, final List<String> arguments) throws IOException {
-        final Path namespace = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
-        final SocketChannel node =
-                SocketChannel.open(UnixDomainSocketAddress.of(ToolProtocol.socket("", namespace.toString())));
+        final SocketChannel node = connect();
         final NodeCall call = new NodeCall(node);
         try {
             for (final ByteBuffer left = ByteBuffer.wrap(ToolProtocol.request(tool, arguments));
@@ -54,6 +53,21 @@ public final class NodeCall implements Closeable {
         } catch (final IOException failure) {
             call.close();
             throw failure;
+        }
+    }
+
+    private static SocketChannel connect() throws IOException {
+        final String namespace =
+                Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString();
+        try {
+            return SocketChannel.open(UnixDomainSocketAddress.of(ToolProtocol.runSocket("", namespace)));
+        } catch (final IOException notThere) {
+            final Path shared = Path.of(ToolProtocol.socket("", namespace));
+            final Object owner = Files.getAttribute(shared, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+            if (!owner.equals(0) && !owner.equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"))) {
+                throw new IOException(shared + " belongs to user " + owner, notThere);
+            }
+            return SocketChannel.open(UnixDomainSocketAddress.of(shared));
         }
     }
 

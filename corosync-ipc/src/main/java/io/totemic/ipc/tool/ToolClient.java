@@ -5,6 +5,7 @@
 package io.totemic.ipc.tool;
 
 import io.totemic.ipc.core.tool.CmapRequest;
+import io.totemic.ipc.core.tool.QuorumRequest;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.core.tool.WithoutNode;
@@ -34,6 +35,9 @@ public final class ToolClient {
                 && CmapRequest.parse(arguments) instanceof CmapRequest.Call call
                 && call.isForClient()) {
             return run(call, arguments);
+        }
+        if (tool.equals(ToolProtocol.QUORUMTOOL) && QuorumRequest.parse(arguments) instanceof QuorumRequest.Monitor) {
+            return WatchClient.run(tool, arguments);
         }
         return print(answer(tool, arguments));
     }

@@ -14,7 +14,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints a stream of answers until the user enters q, or standard input ends. */
+/** Prints a stream of answers until the node ends; for cmapctl, also until the user enters q or input ends. */
 final class WatchClient {
 
     private final NodeCall call;
@@ -31,12 +31,24 @@ final class WatchClient {
         try (NodeCall call = NodeCall.open(ToolProtocol.WATCH, words)) {
             final ToolAnswer first = call.next();
             if (first != null) {
-                return new WatchClient(call).print(first);
+                final WatchClient client = new WatchClient(call);
+                return tool.equals(ToolProtocol.QUORUMTOOL) ? client.monitor(first) : client.print(first);
             }
         } catch (final IOException noNode) {
             // Answered below.
         }
         return ToolClient.print(WithoutNode.answer(tool, arguments));
+    }
+
+    private int monitor(final ToolAnswer first) throws IOException {
+        for (ToolAnswer next = first; next != null; next = call.next()) {
+            ToolClient.print(next);
+            // The JVM ignores SIGPIPE.
+            if (System.out.checkError()) {
+                return 1;
+            }
+        }
+        return ToolClient.print(ToolAnswer.failed("Unable to dispatch quorum status: CS_ERR_LIBRARY\n"));
     }
 
     private int print(final ToolAnswer first) throws IOException {

@@ -228,7 +228,12 @@ class ClientMessagesTest {
         assertThat(accepted.capacity()).isEqualTo(12_328);
         assertThat(accepted.getInt(0)).isEqualTo(-1);
         assertThat(accepted.getInt(24)).as("shared memory").isEqualTo(1);
-        assertThat(accepted.getInt(28)).isEqualTo(1_048_576);
+        assertThat(accepted.getInt(28)).isGreaterThanOrEqualTo(1_048_576);
+        for (final int page : new int[] {4096, 16_384, 65_536}) {
+            assertThat((accepted.getInt(28) + 13 + page - 1) / page * page)
+                    .as("the ring as libqb maps it with pages of %d", page)
+                    .isEqualTo(Handshake.RING_BYTES);
+        }
         assertThat(accepted.getStringWithoutLengthAscii(8232, 3)).isEqualTo("/c\0");
         assertThat(new UnsafeBuffer(Handshake.refused(11)).getInt(16)).isEqualTo(-11);
 

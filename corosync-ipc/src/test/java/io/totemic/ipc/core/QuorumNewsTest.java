@@ -6,12 +6,16 @@ package io.totemic.ipc.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.journal.JournalProbe;
+import io.totemic.journal.NodeJournal;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumExplanation.Rule;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.totem.RingProbe;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -81,5 +85,25 @@ class QuorumNewsTest {
                 new QuorumExplanation(rule, NODE_1, expectedVotes, members.length, 2, 0, new TreeMap<>(), null);
         return new QuorumStatus(
                 explanation.verdict(), new RingId(NODE_1, seq), NodeSet.of(members), explanation, List.of(), Set.of());
+    }
+
+    @Test
+    void shouldListANodeThatWasAwayBetweenTwoDecisionsAsLeftAndJoined() {
+        final NodeJournal journal = new NodeJournal();
+        final JournalProbe probe = new JournalProbe(journal, RingProbe.NONE);
+        final NodeSet all = NodeSet.of(NODE_1, NODE_2, NODE_3);
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 4), all, all));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2)));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 12), all, NodeSet.EMPTY));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 16), all, NodeSet.of(NODE_3)));
+        final QuorumNews late = new QuorumNews(journal.joins()::on);
+
+        late.take(status(4, Rule.MAJORITY, 3, NODE_1, NODE_2, NODE_3));
+        late.take(status(12, Rule.MAJORITY, 3, NODE_1, NODE_2, NODE_3));
+
+        assertThat(late.left()).isEqualTo(NodeSet.of(NODE_2));
+        assertThat(late.joined()).isEqualTo(NodeSet.of(NODE_2));
+        late.take(status(12, Rule.MAJORITY, 4, NODE_1, NODE_2, NODE_3));
+        assertThat(late.joined()).isEmpty();
     }
 }

@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class LocalClient implements AutoCloseable {
 
     private static final int NAME_BYTES = 108;
-    private static final int DATA_BYTES = 1_052_672;
+    private static final int DATA_BYTES = Handshake.RING_BYTES;
     private static final long PATIENCE_NS = 20_000_000_000L;
 
     /** Functions of the C library that only a client needs. */

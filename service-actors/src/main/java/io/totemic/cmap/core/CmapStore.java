@@ -75,7 +75,7 @@ public final class CmapStore {
                 || "._-/:".indexOf(character) >= 0;
     }
 
-    /** Whether users may not change this key. */
+    /** Whether users may not change this key in Corosync either; {@link WritableKeys} refuses more. */
     public static boolean isReadOnly(final String key) {
         return READ_ONLY.contains(key) || READ_ONLY_PREFIXES.stream().anyMatch(key::startsWith);
     }
@@ -88,8 +88,7 @@ public final class CmapStore {
         if (!isKey(key)) {
             return CmapRefusal.KEY_RULE;
         }
-        put(key, value, out);
-        return null;
+        return write(key, value, out);
     }
 
     /** A user deletes a key. Returns why this is refused, or null if it is done. */
@@ -100,8 +99,7 @@ public final class CmapStore {
         if (!values.containsKey(key)) {
             return CmapRefusal.NOT_EXIST;
         }
-        put(key, null, out);
-        return null;
+        return write(key, null, out);
     }
 
     /** A user adds {@code step} to an integer. Returns why this is refused, or null if it is done. */
@@ -117,8 +115,15 @@ public final class CmapStore {
         if (adjusted == null) {
             return CmapRefusal.VALUE_RULE;
         }
-        put(key, adjusted, out);
-        return null;
+        return write(key, adjusted, out);
+    }
+
+    private CmapRefusal write(final String key, final CmapValue value, final Effects<CmapChange> out) {
+        final CmapRefusal refusal = WritableKeys.refusalOf(key, value);
+        if (refusal == null) {
+            put(key, value, out);
+        }
+        return refusal;
     }
 
     /**

@@ -22,7 +22,7 @@ class CmapStoreTest {
     private final Effects<CmapChange> changes = new Effects<>();
 
     @ParameterizedTest
-    @ValueSource(strings = {"abc", "totem.token", "a-b_c/d:e.9"})
+    @ValueSource(strings = {"abc", "own.token", "a-b_c/d:e.9"})
     void shouldTakeKeysOfTheseCharacters(final String key) {
         assertThat(store.set(key, ONE, changes)).isNull();
         assertThat(store.all()).containsEntry(key, ONE);

@@ -20,6 +20,7 @@ final class QuorumArguments {
               options:
 
               -s             show quorum status
+              -m             constantly monitor quorum status
               -l             list nodes
               -a             show all names or addresses for each node
               -p             when used with -s or -l, generates machine parsable output
@@ -55,20 +56,21 @@ final class QuorumArguments {
                 return new QuorumRequest.Answered(answer);
             }
         }
+        final QuorumRequest.Show show = new QuorumRequest.Show(
+                action != 'l', new QuorumFormat(isJson, isParsable, isHexadecimal, isNumeric, isByName));
         return switch (action) {
             case 'v' -> new QuorumRequest.SetVotes(nodeId, votes);
             case 'e' -> new QuorumRequest.SetExpectedVotes(votes);
             case 'f' -> new QuorumRequest.UnregisterDevice();
-            default ->
-                new QuorumRequest.Show(
-                        action == 's', new QuorumFormat(isJson, isParsable, isHexadecimal, isNumeric, isByName));
+            case 'm' -> new QuorumRequest.Monitor(show);
+            default -> show;
         };
     }
 
     /** Applies an option. Returns the answer if the option ends the call, otherwise null. */
     private ToolAnswer take(final Options.Option option) {
         switch (option.letter()) {
-            case 's', 'l', 'f' -> action = option.letter();
+            case 's', 'l', 'f', 'm' -> action = option.letter();
             case 'v' -> {
                 action = 'v';
                 votes = (int) Numbers.within(option.value(), 0, Integer.MAX_VALUE);
@@ -100,9 +102,7 @@ final class QuorumArguments {
                 }
                 isByName = option.value().equals("n");
             }
-            case 'm' -> {
-                return ToolAnswer.failed("-m is not supported, repeat -s instead\n");
-            }
+
             case 'h' -> {
                 return ToolAnswer.of(USAGE);
             }

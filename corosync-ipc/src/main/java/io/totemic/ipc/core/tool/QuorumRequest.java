@@ -20,6 +20,9 @@ public sealed interface QuorumRequest {
      */
     record Show(boolean isWhole, QuorumFormat format) implements QuorumRequest {}
 
+    /** The state of the cluster now, and after each change. */
+    record Monitor(Show show) implements QuorumRequest {}
+
     /** Other votes for a node, where 0 stands for the node that is asked. */
     record SetVotes(int nodeId, int votes) implements QuorumRequest {}
 

@@ -20,8 +20,9 @@ import java.util.List;
  * <p>A tool may be newer or older than the node, so neither structure may change.
  *
  * <p>There is one answer, after which the node closes the connection. It closes it without an answer if the call needs
- * more than that: {@code cmapctl -t}, {@code -T} and {@code -p}, and {@code cmapctl -s KEY bin FILE}. A client that
- * only prints answers must then leave the call to {@code ToolClient}, which also explains that there is no node.
+ * more than that: {@code quorumtool -m}, {@code cmapctl -t}, {@code -T} and {@code -p}, and {@code cmapctl -s KEY bin
+ * FILE}. A client that only prints answers must then leave the call to {@code ToolClient}, which also explains that
+ * there is no node.
  *
  * <p>After {@link #WATCH} there is any number of answers, until one side closes the connection. The first means that
  * nothing is missed from now on. For example, {@code watch cmapctl -T runtime.members. --json} prints a line of JSON
@@ -56,17 +57,29 @@ public final class ToolProtocol {
     /** Length of the header of an answer. */
     public static final int ANSWER_HEADER_BYTES = 3 * Integer.BYTES;
 
+    /** Only root can create this directory, or give it to another user. */
+    public static final String RUN_DIRECTORY = "/run/totemic";
+
     private ToolProtocol() {}
 
+    /** Like {@link #socket}, for a node that may write to {@link #RUN_DIRECTORY}. Tools look here first. */
+    public static String runSocket(final String prefix, final String namespace) {
+        return RUN_DIRECTORY + "/tools-" + prefix + numberOf(namespace);
+    }
+
+    private static String numberOf(final String namespace) {
+        return namespace.substring(namespace.indexOf('[') + 1, namespace.length() - 1);
+    }
+
     /**
-     * Path of the socket. As with Corosync's sockets, there is one for each network namespace.
+     * Path of the socket of an unprivileged node. Any user can take this name, so a tool must check its owner. As with
+     * Corosync's sockets, there is one for each network namespace.
      *
      * @param prefix part of the name that tests change; otherwise empty
      * @param namespace the namespace of the process, as the link {@code /proc/self/ns/net} names it
      */
     public static String socket(final String prefix, final String namespace) {
-        return "/dev/shm/totemic.tools-" + prefix
-                + namespace.substring(namespace.indexOf('[') + 1, namespace.length() - 1);
+        return "/dev/shm/totemic.tools-" + prefix + numberOf(namespace);
     }
 
     /** The request of a tool. */
