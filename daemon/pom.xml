@@ -64,6 +64,17 @@
               <useBaseVersion>true</useBaseVersion>
             </configuration>
           </execution>
+          <!-- Otherwise JNA unpacks it at each start, into a folder that may be shared, read-only or noexec. -->
+          <execution>
+            <id>native</id>
+            <phase>package</phase>
+            <goals><goal>unpack-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>jna</includeArtifactIds>
+              <includes>**/linux-x86-64/*,**/linux-aarch64/*</includes>
+              <outputDirectory>${project.build.directory}/lib/native</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

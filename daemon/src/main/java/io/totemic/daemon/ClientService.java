@@ -11,12 +11,12 @@ import io.totemic.ipc.CorosyncClients;
 import io.totemic.ipc.NodeControl;
 import io.totemic.ipc.ServedConfiguration;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,10 +34,9 @@ final class ClientService {
     private ClientService() {}
 
     /**
-     * Starts serving clients; returns at once. A node also works without them, so no failure here stops it, and the
-     * result completes as soon as the outcome is known.
+     * Starts serving clients; returns at once. The result tells why they are not served; it is empty if they are.
      */
-    static CompletionStage<Done> serve(
+    static CompletionStage<String> serve(
             final ActorSystem<?> system,
             final TotemicNode node,
             final ClusterConfig config,
@@ -48,7 +47,7 @@ final class ClientService {
                     hindrance(written.getOrDefault(KEY, AUTOMATIC).text());
             if (!hindrance.isEmpty()) {
                 IPC.info("Clients of Corosync's libraries are not served: {}", hindrance);
-                return CompletableFuture.completedFuture(Done.getInstance());
+                return CompletableFuture.completedFuture(hindrance);
             }
             final ServedConfiguration configuration = new ServedConfiguration(config, written);
             configFile.tellClients(configuration);
@@ -56,19 +55,48 @@ final class ClientService {
                     .handle((done, failure) -> {
                         if (failure == null) {
                             IPC.info("Clients of Corosync's libraries are served");
-                        } else {
-                            refuse(failure instanceof CompletionException ? failure.getCause() : failure);
+                            return "";
                         }
-                        return Done.getInstance();
+                        return refuse(failure instanceof CompletionException ? failure.getCause() : failure);
                     });
         } catch (final IOException unreadable) {
-            refuse(unreadable);
-            return CompletableFuture.completedFuture(Done.getInstance());
+            return CompletableFuture.completedFuture(refuse(unreadable));
         }
     }
 
-    private static void refuse(final Throwable reason) {
+    private static String refuse(final Throwable reason) {
         IPC.warn("Clients of Corosync's libraries are not served: {}", reason.getMessage());
+        return String.valueOf(reason.getMessage());
+    }
+
+    /**
+     * Whether a service with this file is there for clients. Checked before the node appears on the ring.
+     *
+     * @throws StartFailure if it is, and this host cannot serve them
+     */
+    static boolean checkForService(final Path configFile) throws StartFailure {
+        final String wanted;
+        try {
+            wanted = WrittenKeys.read(configFile).getOrDefault(KEY, AUTOMATIC).text();
+        } catch (final IOException unreadable) {
+            throw new StartFailure(ExitStatus.CONFIGURATION, configFile + ": cannot be read: " + unreadable);
+        }
+        if (wanted.equals("no") || !(wanted.equals("yes") || TrustedPath.isRoot())) {
+            return false;
+        }
+        final String hindrance = hindrance(wanted);
+        if (!hindrance.isEmpty()) {
+            throw failure(hindrance);
+        }
+        return true;
+    }
+
+    /** Ends the start of a service. */
+    static StartFailure failure(final String hindrance) {
+        return new StartFailure(
+                ExitStatus.FATAL,
+                "The service cannot serve Corosync's clients: " + hindrance + ". To run without them, set " + KEY
+                        + " to no");
     }
 
     /** Why clients are not served; empty if they can be. */
@@ -87,6 +115,22 @@ final class ClientService {
 
     /** Gives clients full control of the process, which belongs to the node alone. */
     private static final class ProcessControl implements NodeControl {
+        private volatile boolean isDebugging;
+
+        @Override
+        public void logDebugLines(final boolean isOn) {
+            isDebugging = isOn;
+            new Thread(this::changeLog, "totemic-debug").start();
+        }
+
+        private synchronized void changeLog() {
+            try {
+                NodeLogging.debug(isDebugging);
+                IPC.debug("logging.debug is {}", isDebugging ? "on" : "off");
+            } catch (final StartFailure refused) {
+                IPC.error(refused.getMessage());
+            }
+        }
 
         @Override
         public void shutDown() {

@@ -33,6 +33,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -50,6 +51,9 @@ public final class NodeLogging {
     static final String PROGRAM = "totemic";
 
     private static volatile NodeLogging current;
+
+    /** What the file says, while {@link #debug} overrides it; otherwise null. Guarded by the class. */
+    private static LoggingConfig overridden;
 
     private final LoggingConfig config;
     private final LoggerContext context;
@@ -108,13 +112,40 @@ public final class NodeLogging {
      *
      * @throws StartFailure if a log file cannot be written
      */
-    static void change(final LoggingConfig config) throws StartFailure {
+    static synchronized void change(final LoggingConfig config) throws StartFailure {
+        overridden = null;
         final NodeLogging before = current;
         end();
         configure(config, before.program, before.errors);
         if (before.recorder != null) {
             record(before.recorder);
         }
+    }
+
+    /**
+     * Switches debug lines on or off for all subsystems, or returns to the file if that says the same.
+     *
+     * @throws StartFailure if a log file cannot be written
+     */
+    static synchronized void debug(final boolean isOn) throws StartFailure {
+        if (current == null || current.config.targets().debug() == isOn) {
+            return;
+        }
+        final LoggingConfig before = current.config;
+        checkFiles(before);
+        if (overridden != null) {
+            change(overridden);
+            return;
+        }
+        final UnaryOperator<LogTargets> switched =
+                targets -> new LogTargets(isOn, targets.toStderr(), targets.logfile(), targets.syslog());
+        change(new LoggingConfig(
+                switched.apply(before.targets()),
+                before.timestamp(),
+                before.subsystems().stream()
+                        .map(each -> new SubsystemLogging(each.subsys(), switched.apply(each.targets())))
+                        .toList()));
+        overridden = before;
     }
 
     /**
@@ -256,6 +287,7 @@ public final class NodeLogging {
 
     private static void checkFile(final Path file) throws StartFailure {
         try {
+            TrustedPath.check(file);
             // Files from other distributions name /var/log/cluster, which exists only there.
             Files.createDirectories(file.toAbsolutePath().getParent());
             // Opened here first, because the appender does not report a file that cannot be opened.

@@ -23,6 +23,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,13 +110,19 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             check(http.access());
             final LocalNode local = LocalNode.of(configFile.toString(), config);
             final NodeId named = nodeId == null ? null : local.named(nodeId);
+            // Before syslog is opened, which would hide why native code cannot be loaded.
+            final boolean isForClients = service != null && ClientService.checkForService(configFile);
             NodeLogging.configure(config.logging(), service == null ? NodeLogging.PROGRAM : service, System.err);
             isLogging = NodeLogging.isOnStandardError(config.logging());
             final NodeId self = named == null ? local.awaited(MAIN::warn) : named;
+            trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
+            if (traceFile != null) {
+                trust(traceFile, ExitStatus.LOGGING);
+            }
             recorder = FlightRecorder.start(
                     StateDirectory.of(config, self), self, config.totem().clusterName());
             NodeLogging.record(recorder);
-            return run(edition, self, NodeTrace.open(traceFile, self, config), recorder);
+            return run(edition, self, NodeTrace.open(traceFile, self, config), recorder, isForClients);
         } catch (final StartFailure failure) {
             if (isLogging) {
                 MAIN.error(failure.getMessage());
@@ -131,7 +139,11 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
     }
 
     private int run(
-            final ConfigEdition edition, final NodeId self, final NodeTrace trace, final FlightRecorder recorder)
+            final ConfigEdition edition,
+            final NodeId self,
+            final NodeTrace trace,
+            final FlightRecorder recorder,
+            final boolean isForClients)
             throws StartFailure, InterruptedException {
         final ClusterConfig config = edition.config();
         MAIN.info(
@@ -162,14 +174,23 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             return ExitStatus.OK;
         });
         final ReloadableFile file = new ReloadableFile(configFile, edition);
+        final CompletableFuture<String> unserved = new CompletableFuture<>();
         try {
             running.set(RunningNode.start(
                     config, self, http, links -> links, trace.probeWith(recorder), file, (system, totemic) -> {
                         file.change(totemic);
-                        ClientService.serve(system, totemic, config, file)
-                                .thenCombine(Readiness.of(system, totemic), (served, ready) -> ready)
+                        if (isForClients) {
+                            totemic.journal().host().requireClients();
+                        }
+                        final CompletionStage<String> served = ClientService.serve(system, totemic, config, file);
+                        served.thenAccept(unserved::complete);
+                        served.thenCombine(Readiness.of(system, totemic), (hindrance, ready) -> ready)
                                 .thenRun(new ServiceProcess(System.getenv())::reportReady);
                     }));
+            if (isForClients && !unserved.join().isEmpty()) {
+                running.get().stop();
+                throw ClientService.failure(unserved.join());
+            }
             MAIN.info("HTTP on {}", running.get().httpUrl());
             running.get().httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
             running.get().awaitEnd();
@@ -187,6 +208,14 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
 
     /** How long the main thread waits for the thread of the signal to end the process. */
     private static final long ENDING_BY_SIGNAL_MS = 15_000;
+
+    private static void trust(final Path path, final int exitStatus) throws StartFailure {
+        try {
+            TrustedPath.check(path);
+        } catch (final IOException refused) {
+            throw new StartFailure(exitStatus, path + " cannot be used: " + refused.getMessage());
+        }
+    }
 
     /** A certificate or token that cannot be used is an error in the configuration. */
     static void check(final AccessSettings access) throws StartFailure {

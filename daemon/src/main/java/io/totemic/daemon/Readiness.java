@@ -7,6 +7,7 @@ package io.totemic.daemon;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.quorum.VoteQuorum;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -15,8 +16,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Waits for the first ring whose members are synchronised, with or without quorum. */
+/** Waits for the first ring whose members are synchronised, with or without quorum, and for port and sockets. */
 final class Readiness {
+
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
     private Readiness() {}
 
@@ -26,7 +29,21 @@ final class Readiness {
         node.quorum()
                 .subscribe(
                         system.systemActorOf(firstDecision(ready), "totemic-readiness", DispatcherSelector.blocking()));
-        return ready;
+        final CompletableFuture<Done> whole = new CompletableFuture<>();
+        return ready.thenCompose(decided -> {
+            awaitHost(system, node, whole);
+            return whole;
+        });
+    }
+
+    private static void awaitHost(
+            final ActorSystem<?> system, final TotemicNode node, final CompletableFuture<Done> whole) {
+        if (node.journal().host().problem().isEmpty()) {
+            whole.complete(Done.getInstance());
+        } else {
+            system.scheduler()
+                    .scheduleOnce(LOOK_AGAIN, () -> awaitHost(system, node, whole), system.executionContext());
+        }
     }
 
     /** The quorum decision follows the synchronisation of the services. */

@@ -4,8 +4,10 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.ipc.RunDirectory;
 import io.totemic.ipc.linux.NotificationSocket;
 import io.totemic.ipc.linux.ThisProcess;
+import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +36,13 @@ final class ServiceProcess {
         this.environment = Map.copyOf(environment);
     }
 
-    /** Takes a name that scripts look for, and keeps the memory of the process from being swapped out. */
+    /**
+     * Takes a directory in /run and a name that scripts look for, and keeps the memory of the process from being
+     * swapped out.
+     */
     static void begin(final String name) {
+        RunDirectory.prepare()
+                .ifPresent(own -> System.setProperty(SharedFolder.RUN_DIRECTORY_PROPERTY, own.toString()));
         try {
             ThisProcess.rename(name);
             ThisProcess.lockMemory();
