@@ -12,6 +12,7 @@ import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -29,11 +30,13 @@ public final class ByteGroup {
     private final GroupMember self;
     private final ActorRef<Cpg.Command> cpg;
     private final SendLine sends;
+    private final NodeRequests requests;
 
-    ByteGroup(final String name, final GroupMember self, final ActorRef<Cpg.Command> cpg, final SendLine sends) {
+    ByteGroup(final String name, final GroupMember self, final SendLine sends, final NodeRequests requests) {
         this.name = name;
         this.self = self;
-        this.cpg = cpg;
+        this.requests = requests;
+        cpg = sends.cpg();
         this.sends = sends;
     }
 
@@ -61,7 +64,10 @@ public final class ByteGroup {
      *     other message of this member is accepted
      */
     public CompletionStage<SendResult> multicast(final byte[] payload, final SendOptions options) {
-        final CompletableFuture<SendResult> result = new CompletableFuture<>();
+        Objects.requireNonNull(payload, "payload");
+        // Any other multicast is answered when it is taken from the line, or when that is closed.
+        final CompletableFuture<SendResult> result =
+                options.isDeliveryAwaited() ? requests.failingAtEnd() : new CompletableFuture<>();
         sends.send(new Cpg.Multicast(self, options, payload, result));
         return result;
     }
@@ -79,6 +85,8 @@ public final class ByteGroup {
         if (options.isDeliveryAwaited()) {
             throw new IllegalArgumentException("the delivery of messages that are sent in order cannot be awaited");
         }
+        Objects.requireNonNull(replyTo, "replyTo");
+        payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
         sends.send(new Cpg.MulticastInOrder(self, options, payloads, replyTo));
     }
 
@@ -105,14 +113,14 @@ public final class ByteGroup {
      * accepted now. Other senders may use up the capacity first.
      */
     public CompletionStage<Done> whenOpen() {
-        final CompletableFuture<Done> open = new CompletableFuture<>();
+        final CompletableFuture<Done> open = requests.doneAtEnd();
         cpg.tell(new Cpg.AwaitCapacity(self, open));
         return open;
     }
 
     /** Leaves the group. Completes when the leave has been delivered on this node. */
     public CompletionStage<Done> leave() {
-        final CompletableFuture<Done> left = new CompletableFuture<>();
+        final CompletableFuture<Done> left = requests.doneAtEnd();
         cpg.tell(new Cpg.Leave(self, left));
         return left;
     }

@@ -26,9 +26,13 @@ final class EventReader {
         final T message;
         try {
             message = codec.decode(delivered.payload());
-        } catch (final UnreadableMessageException e) {
+        } catch (final RuntimeException e) {
             return new GroupEvent.Unreadable<>(
-                    delivered.group(), delivered.sender(), delivered.position(), delivered.payload(), e.getMessage());
+                    delivered.group(),
+                    delivered.sender(),
+                    delivered.position(),
+                    delivered.payload(),
+                    e instanceof UnreadableMessageException ? e.getMessage() : e.toString());
         }
         return new GroupEvent.Delivered<>(delivered.group(), delivered.sender(), delivered.position(), message);
     }

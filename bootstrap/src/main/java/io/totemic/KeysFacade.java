@@ -8,11 +8,11 @@ import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.KeyChange;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Sends requests to the protocol actor that changes keys. */
 final class KeysFacade implements Keys {
@@ -20,11 +20,11 @@ final class KeysFacade implements Keys {
     private static final KeyChange CLEAR = new KeyChange.Refused("frames are not encrypted (totem.secauth: off)");
 
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
-    private final ApplicationSide application;
+    private final NodeRequests requests;
 
-    KeysFacade(final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors, final ApplicationSide application) {
+    KeysFacade(final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors, final NodeRequests requests) {
         this.protocolActors = protocolActors;
-        this.application = application;
+        this.requests = requests;
     }
 
     @Override
@@ -34,6 +34,7 @@ final class KeysFacade implements Keys {
 
     @Override
     public CompletionStage<KeyChange> load(final ClusterKey key) {
+        Objects.requireNonNull(key, "key");
         return ask(replyTo -> new Rekeying.Load(key, replyTo), CLEAR);
     }
 
@@ -48,19 +49,10 @@ final class KeysFacade implements Keys {
     }
 
     private <T> CompletionStage<T> ask(final Function<ActorRef<T>, Rekeying.Command> question, final T withoutKeys) {
-        return protocolActors.thenCompose(started -> {
-            if (started.keys().isEmpty()) {
-                return CompletableFuture.completedFuture(withoutKeys);
-            }
-            final CompletableFuture<T> answer = new CompletableFuture<>();
-            final ActorRef<T> asker = application.spawn(
-                    Behaviors.receiveMessage(message -> {
-                        answer.complete(message);
-                        return Behaviors.stopped();
-                    }),
-                    "totemic-keys-question");
-            started.keys().orElseThrow().tell(question.apply(asker));
-            return answer;
-        });
+        return protocolActors.thenCompose(known -> known.keys().isEmpty()
+                ? CompletableFuture.completedFuture(withoutKeys)
+                : requests.<T>ask(
+                        "totemic-keys-question",
+                        (started, asker) -> started.keys().orElseThrow().tell(question.apply(asker))));
     }
 }

@@ -17,6 +17,7 @@ import io.totemic.totem.reload.Reloading;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -41,6 +43,7 @@ public final class NodeFacade implements TotemicNode {
     private CompletionStage<Done> leaving;
     private final QuorumFacade quorum;
     private final Keys keys;
+    private final NodeRequests requests;
 
     /** For a node that persists nothing of its replicas. */
     public NodeFacade(
@@ -71,8 +74,15 @@ public final class NodeFacade implements TotemicNode {
         this.self = self;
         this.protocolActors = protocolActors;
         this.terminated = terminated;
-        quorum = new QuorumFacade(self, protocolActors, application);
-        keys = new KeysFacade(protocolActors, application);
+        requests = new NodeRequests(protocolActors, application, replicas.users());
+        quorum = new QuorumFacade(self, protocolActors, requests);
+        keys = new KeysFacade(protocolActors, requests);
+        final CompletionStage<NodeGuardian.ProtocolActors> start = protocolActors;
+        start.thenCompose(started -> {
+                    replicas.users().onEnd(() -> started.sends().close(requests::callBack));
+                    return terminated;
+                })
+                .whenComplete((done, failure) -> replicas.users().end());
         replicas.onMissing(this::readmit);
     }
 
@@ -95,18 +105,15 @@ public final class NodeFacade implements TotemicNode {
     @Override
     public CompletionStage<ByteGroup> joinBytes(
             final String group, final ActorRef<MemberEvent> listener, final long windowBytes) {
-        return protocolActors.thenCompose(started -> {
-            final CompletableFuture<GroupMember> joined = new CompletableFuture<>();
+        return joinBy(group, listener, (started, joined) -> {
             started.cpg().tell(Cpg.Join.of(group, listener, windowBytes, joined));
-            return joined.thenApply(member -> new ByteGroup(group, member, started.cpg(), started.sends()));
         });
     }
 
     @Override
     public CompletionStage<ByteGroup> joinBytes(
             final String group, final MemberListener listener, final Executor executor, final long windowBytes) {
-        return protocolActors.thenCompose(started -> {
-            final CompletableFuture<GroupMember> joined = new CompletableFuture<>();
+        return joinBy(group, listener, (started, joined) -> {
             final CompletionStage<GroupMember> inGroup = joined;
             final Runnable onFailure = () -> {
                 inGroup.thenAccept(member -> started.cpg().tell(new Cpg.MemberFailed(member)));
@@ -118,7 +125,6 @@ public final class NodeFacade implements TotemicNode {
                             null,
                             windowBytes,
                             joined));
-            return joined.thenApply(member -> new ByteGroup(group, member, started.cpg(), started.sends()));
         });
     }
 
@@ -129,11 +135,34 @@ public final class NodeFacade implements TotemicNode {
             final MemberListener listener,
             final ActorRef<?> owner,
             final long windowBytes) {
-        return protocolActors.thenCompose(started -> {
-            final CompletableFuture<GroupMember> joined = new CompletableFuture<>();
+        return joinBy(group, listener, (started, joined) -> {
             started.cpg().tell(new Cpg.Join(group, listener, owner, windowBytes, processId, joined));
-            return joined.thenApply(member -> new ByteGroup(group, member, started.cpg(), started.sends()));
         });
+    }
+
+    private CompletionStage<ByteGroup> joinBy(
+            final String group,
+            final Object listener,
+            final BiConsumer<NodeGuardian.ProtocolActors, CompletableFuture<GroupMember>> send) {
+        // On the ring loop, a null would end the node.
+        Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(listener, "listener");
+        return NodeRequests.leavingIfAbandoned(
+                request(send)
+                        .thenCombine(
+                                protocolActors,
+                                (member, started) -> new ByteGroup(group, member, started.sends(), requests)),
+                ByteGroup::leave);
+    }
+
+    @Override
+    public void watchMember(final GroupMember member, final Runnable action) {
+        protocolActors.getNow(null).cpg().tell(new Cpg.WatchMember(member, action));
+    }
+
+    @Override
+    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
+        return application.spawn(behavior, name);
     }
 
     @Override
@@ -250,15 +279,31 @@ public final class NodeFacade implements TotemicNode {
         }
         if (leaving == null) {
             leaving = replicas.handOver()
-                    .thenCompose(gone ->
-                            request((started, left) -> started.guardian().tell(new NodeGuardian.Leave(left))));
+                    .thenCompose(gone -> protocolActors)
+                    .thenCompose(this::stop)
+                    .thenApply(done -> {
+                        // Before the caller continues, so that its next call is refused.
+                        replicas.users().end();
+                        return done;
+                    });
         }
-        return leaving;
+        // A copy, so that a caller who gives up does not call the departure off.
+        return leaving.thenApply(done -> done);
+    }
+
+    private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {
+        final CompletableFuture<Done> left = requests.doneAtEnd();
+        // After a LEAVE the others would take over at once.
+        started.guardian()
+                .tell(replicas.users().isLeftInUse() ? new NodeGuardian.Abandon(left) : new NodeGuardian.Leave(left));
+        return left;
     }
 
     @Override
     public CompletionStage<Done> whenTerminated() {
-        return terminated.minimalCompletionStage();
+        // Callbacks of a future run last to first, and one of the caller must not hold up the end of all other calls.
+        return terminated.minimalCompletionStage().whenComplete((done, failure) -> replicas.users()
+                .end());
     }
 
     /**
@@ -266,10 +311,6 @@ public final class NodeFacade implements TotemicNode {
      * started.
      */
     private <T> CompletionStage<T> request(final BiConsumer<NodeGuardian.ProtocolActors, CompletableFuture<T>> send) {
-        return protocolActors.thenCompose(started -> {
-            final CompletableFuture<T> answer = new CompletableFuture<>();
-            send.accept(started, answer);
-            return answer;
-        });
+        return requests.request(send);
     }
 }

@@ -84,6 +84,9 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     /** Leave the ring and stop. {@code left} is completed when the link is closed. */
     public record Leave(CompletableFuture<Done> left) implements Command {}
 
+    /** Stop without telling the others, who then wait as for a node that is cut off. */
+    public record Abandon(CompletableFuture<Done> left) implements Command {}
+
     /** A protocol actor or the loop has failed; see {@link FailStop}. */
     record Failed() implements Command {}
 
@@ -219,7 +222,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         final EnvelopeCodec envelopes = settings.envelopes(keyRing);
         publisher = new FramePublisher(runtime.links(), self, envelopes, runtime.epoch(), runtime.time());
 
-        final LeaseTerm lease = new LeaseTerm(runtime.time()::nowNs);
+        final LeaseTerm lease = new LeaseTerm(runtime.time()::nowNs, settings.isFenced());
         membership = spawn(
                 MembershipActor.create(
                         settings.membership(),
@@ -405,6 +408,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                                     runtime.protocolActors())));
                     timers.startSingleTimer(new GroupsLeft(), GROUPS_LEFT_WITHIN);
                     return this;
+                })
+                .onMessage(Abandon.class, m -> {
+                    left = m.left();
+                    return Behaviors.stopped();
                 })
                 .onMessage(GroupsLeft.class, m -> {
                     if (!isLeaving) {

@@ -48,6 +48,7 @@ import java.util.concurrent.TimeUnit;
  * @param totem settings of message ordering
  * @param quorum settings of votequorum
  * @param groups settings of the group service
+ * @param isFenced whether something else fences lost nodes
  */
 @InternalApi
 public record NodeSettings(
@@ -58,7 +59,8 @@ public record NodeSettings(
         MembershipSettings membership,
         TotemSettings totem,
         VoteQuorumSettings quorum,
-        CpgSettings groups) {
+        CpgSettings groups,
+        boolean isFenced) {
 
     /**
      * How frames are encrypted.
@@ -147,7 +149,8 @@ public record NodeSettings(
                                 totem.cancelTokenHoldOnRetransmit()),
                         0),
                 quorumSettings(config, self),
-                CpgSettings.DEFAULT);
+                CpgSettings.DEFAULT,
+                config.quorum().isFenced());
     }
 
     /**
@@ -178,7 +181,8 @@ public record NodeSettings(
                         next.totem().loss(),
                         totem.initialSeq()),
                 next.quorum(),
-                groups);
+                groups,
+                isFenced);
     }
 
     /**
@@ -267,7 +271,8 @@ public record NodeSettings(
                 membership.with(NodeSet.copyOf(addresses(nodes).keySet())),
                 totem,
                 quorum,
-                groups);
+                groups,
+                isFenced);
     }
 
     /** The nodelist, as other nodes receive it. */
@@ -296,27 +301,31 @@ public record NodeSettings(
     /** A copy with encrypted frames. */
     public NodeSettings with(final Protection newProtection) {
         return new NodeSettings(
-                self, configured, clusterId, Optional.of(newProtection), membership, totem, quorum, groups);
+                self, configured, clusterId, Optional.of(newProtection), membership, totem, quorum, groups, isFenced);
     }
 
     /** A copy with other settings of the membership protocol. */
     public NodeSettings with(final MembershipSettings newMembership) {
-        return new NodeSettings(self, configured, clusterId, protection, newMembership, totem, quorum, groups);
+        return new NodeSettings(
+                self, configured, clusterId, protection, newMembership, totem, quorum, groups, isFenced);
     }
 
     /** A copy with other settings of message ordering. */
     public NodeSettings with(final TotemSettings newTotem) {
-        return new NodeSettings(self, configured, clusterId, protection, membership, newTotem, quorum, groups);
+        return new NodeSettings(
+                self, configured, clusterId, protection, membership, newTotem, quorum, groups, isFenced);
     }
 
     /** A copy with other settings of votequorum. */
     public NodeSettings with(final VoteQuorumSettings newQuorum) {
-        return new NodeSettings(self, configured, clusterId, protection, membership, totem, newQuorum, groups);
+        return new NodeSettings(
+                self, configured, clusterId, protection, membership, totem, newQuorum, groups, isFenced);
     }
 
     /** A copy with other settings of the group service. */
     public NodeSettings with(final CpgSettings newGroups) {
-        return new NodeSettings(self, configured, clusterId, protection, membership, totem, quorum, newGroups);
+        return new NodeSettings(
+                self, configured, clusterId, protection, membership, totem, quorum, newGroups, isFenced);
     }
 
     private static long nanos(final int millis) {

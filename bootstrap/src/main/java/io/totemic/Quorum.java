@@ -23,8 +23,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * votequorum as the users of a node see it.
  *
- * <p>Safe from any thread; no future is completed on the ring loop. A request to a node that has terminated is never
- * answered.
+ * <p>Safe from any thread; no future is completed on the ring loop. A request to a node that has terminated fails with
+ * {@code IllegalStateException}.
  */
 @DoNotImplement
 public interface Quorum {

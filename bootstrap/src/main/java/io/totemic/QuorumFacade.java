@@ -13,28 +13,28 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteChange;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Sends requests to the votequorum actor. Each answer goes to a temporary actor, off the ring loop. */
 final class QuorumFacade implements Quorum {
 
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
-    private final ApplicationSide application;
+    private final NodeRequests requests;
     private final Supplier<NodeId> self;
 
     QuorumFacade(
             final Supplier<NodeId> self,
             final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
-            final ApplicationSide application) {
+            final NodeRequests requests) {
         this.self = self;
         this.protocolActors = protocolActors;
-        this.application = application;
+        this.requests = requests;
     }
 
     @Override
@@ -49,6 +49,7 @@ final class QuorumFacade implements Quorum {
 
     @Override
     public CompletionStage<Done> subscribe(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+        Objects.requireNonNull(subscriber, "subscriber");
         return protocolActors.thenApply(started -> {
             started.votequorum().tell(new VoteQuorum.Subscribe(subscriber));
             return Done.getInstance();
@@ -62,6 +63,7 @@ final class QuorumFacade implements Quorum {
 
     @Override
     public CompletionStage<VoteChange> setVotes(final NodeId node, final int votes) {
+        Objects.requireNonNull(node, "node");
         return ask(replyTo -> new VoteQuorum.SetVotes(node, votes, replyTo));
     }
 
@@ -108,16 +110,7 @@ final class QuorumFacade implements Quorum {
     }
 
     private <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
-        return protocolActors.thenCompose(started -> {
-            final CompletableFuture<T> answer = new CompletableFuture<>();
-            final ActorRef<T> asker = application.spawn(
-                    Behaviors.receiveMessage(message -> {
-                        answer.complete(message);
-                        return Behaviors.stopped();
-                    }),
-                    "totemic-quorum-question");
-            started.votequorum().tell(question.apply(asker));
-            return answer;
-        });
+        return requests.ask("totemic-quorum-question", (started, asker) -> started.votequorum()
+                .tell(question.apply(asker)));
     }
 }

@@ -5,24 +5,32 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
+import io.totemic.cpg.core.CpgMessage;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFiles;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -67,6 +75,7 @@ public final class Replicas {
         private final long number;
         private final ActorRef<Command> replica;
         private volatile Status status;
+        private final CompletableFuture<Done> closed = new CompletableFuture<>();
 
         private Registration(final long number, final String group, final ActorRef<Command> replica) {
             this.number = number;
@@ -79,15 +88,30 @@ public final class Replicas {
             status = new Status(status.group(), isServing, reason);
         }
 
+        /** The replica has failed. That is its status until another replica of its group starts. */
+        public void fail(final String reason) {
+            failures.put(status.group(), reason);
+            status(false, reason);
+        }
+
+        private CompletableFuture<?> depart() {
+            final CompletableFuture<Done> gone = new CompletableFuture<>();
+            replica.tell(new Depart(gone));
+            return CompletableFuture.anyOf(gone, closed);
+        }
+
         @Override
         public void close() {
             registrations.remove(number);
+            closed.complete(Done.getInstance());
         }
     }
 
     private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
     private final Set<ActorRef<Command>> singletons = ConcurrentHashMap.newKeySet();
-    private final Set<String> expected = ConcurrentHashMap.newKeySet();
+    private final List<String> expected = new CopyOnWriteArrayList<>();
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final NodeUsers users = new NodeUsers();
     private final AtomicLong numbers = new AtomicLong();
     private final RecordFiles files = new RecordFiles();
     private volatile LifeStore lives = LifeStore.NONE;
@@ -130,10 +154,12 @@ public final class Replicas {
     /** The status of all replicas, sorted by group. */
     public List<Status> status() {
         final Set<String> absent = new TreeSet<>(expected);
+        absent.addAll(failures.keySet());
         final List<Status> all = new ArrayList<>();
         registrations.values().forEach(registration -> all.add(registration.status));
         all.forEach(status -> absent.remove(status.group()));
-        absent.forEach(group -> all.add(new Status(group, false, "it is not a member of its group")));
+        absent.forEach(group ->
+                all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
         return all.stream().sorted(Comparator.comparing(Status::group)).toList();
     }
 
@@ -154,7 +180,7 @@ public final class Replicas {
             if (registration.status.group().equals(group)) {
                 final CompletableFuture<Boolean> isNeeded = new CompletableFuture<>();
                 registration.replica.tell(new Begin(isNeeded));
-                return isNeeded;
+                return isNeeded.applyToEither(registration.closed.thenApply(done -> false), Function.identity());
             }
         }
         return CompletableFuture.completedFuture(false);
@@ -167,9 +193,11 @@ public final class Replicas {
     @InternalApi
     public CompletionStage<Done> handOver() {
         return depart(singletons)
-                .thenCompose(done -> depart(registrations.values().stream()
-                        .map(registration -> registration.replica)
-                        .toList()));
+                .thenCompose(done -> users.leave())
+                .thenCompose(done -> CompletableFuture.allOf(registrations.values().stream()
+                        .map(Registration::depart)
+                        .toArray(CompletableFuture<?>[]::new)))
+                .thenApply(done -> Done.getInstance());
     }
 
     private static CompletionStage<Done> depart(final Collection<ActorRef<Command>> all) {
@@ -195,10 +223,42 @@ public final class Replicas {
         singletons.remove(singleton);
     }
 
-    /** From now on this group counts as not serving whenever no replica of it is registered. */
+    /**
+     * From now on this group counts as not serving whenever no replica of it is registered.
+     *
+     * @return ends that, and forgets a failure of the replica
+     * @throws IllegalArgumentException if no group can have this name
+     */
     @InternalApi
-    public void expect(final String group) {
+    public Runnable expect(final String group) {
+        final int excessBytes = group.getBytes(StandardCharsets.UTF_8).length - CpgMessage.GROUP_NAME_MAX_BYTES;
+        if (excessBytes > 0) {
+            throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");
+        }
         expected.add(group);
+        final AtomicBoolean isExpected = new AtomicBoolean(true);
+        return () -> {
+            if (isExpected.getAndSet(false)) {
+                expected.remove(group);
+                failures.remove(group);
+            }
+        };
+    }
+
+    /** Why the replica of this group does not serve; empty if it does, or if there is none. */
+    @InternalApi
+    public Optional<String> reasonOf(final String group) {
+        return status().stream()
+                .filter(status ->
+                        status.group().equals(group) && !status.reason().isEmpty())
+                .map(Status::reason)
+                .findFirst();
+    }
+
+    /** What must hear that this node leaves or ends. */
+    @InternalApi
+    public NodeUsers users() {
+        return users;
     }
 
     /** Registers a replica that has started. */
@@ -206,6 +266,7 @@ public final class Replicas {
     public Registration register(final String group, final ActorRef<Command> replica) {
         final Registration registration = new Registration(numbers.incrementAndGet(), group, replica);
         registrations.put(registration.number, registration);
+        failures.remove(group);
         return registration;
     }
 

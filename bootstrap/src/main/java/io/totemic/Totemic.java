@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.Callbacks;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.cpg.core.CpgCounters;
@@ -173,6 +174,13 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         startedAs = new AtomicReference<>(given);
         callbacks = system.executionContext();
         node = new NodeFacade(this::self, protocolActors, terminated, this, replicas);
+        if (!isGiven) {
+            // Requests wait for a start that may never come.
+            system.getWhenTerminated().whenComplete((done, failure) -> {
+                protocolActors.completeExceptionally(new IllegalStateException("the actor system has terminated"));
+                replicas.users().end();
+            });
+        }
     }
 
     /** The Totemic of this actor system. It is not started by this call. */
@@ -218,7 +226,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         }
         final CompletionStage<Done> ended = terminated;
         ended.whenComplete((done, failure) -> actor.tell(new DiscoveryActor.Stop()));
-        return protocolActors.thenApply(started -> Done.getInstance());
+        return whenStarted();
     }
 
     /** Starts the node {@code self} of {@code cluster} with default limits; see {@link #start(TotemicSettings)}. */
@@ -239,6 +247,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     }
 
     private CompletionStage<Done> start(final TotemicSettings settings, final Config cluster) {
+        settings.cluster().notices().forEach(notice -> TOTEM.warn("{}", notice));
         return startInstrumented(
                 settings,
                 links -> links,
@@ -288,7 +297,14 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
                 terminated.completeExceptionally(e);
             }
         });
-        return protocolActors.thenApply(started -> Done.getInstance());
+        return whenStarted();
+    }
+
+    /** On another thread, because all that was opened before the start waits for the same future. */
+    private CompletionStage<Done> whenStarted() {
+        return protocolActors
+                .whenCompleteAsync((started, failure) -> {}, Callbacks.of(system))
+                .thenApply(started -> Done.getInstance());
     }
 
     /** The configuration with which the node is started; completes when the start begins. */
@@ -369,7 +385,11 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
             // Dismissed only after an orderly leave. A process whose node has failed may continue without it, and so
             // may whatever the node's users were doing: only the end of the process ends that.
             final CompletionStage<Done> left = terminated;
-            left.thenRun(keeper::dismiss);
+            left.thenRun(() -> {
+                if (!replicas.users().isLeftInUse()) {
+                    keeper.dismiss();
+                }
+            });
         }
     }
 
@@ -522,6 +542,12 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
                 .member(group)
                 .map(probe -> spawn(WatchedListener.create(listener, probe), "totemic-watched"))
                 .orElse(listener);
+    }
+
+    @Override
+    @InternalApi
+    public void watchMember(final GroupMember member, final Runnable action) {
+        node.watchMember(member, action);
     }
 
     @Override

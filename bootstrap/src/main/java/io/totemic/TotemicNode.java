@@ -23,13 +23,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 
 /**
  * The node as the actors of an application use it. Code written against this interface runs on a real node
  * ({@link Totemic}) and on a simulated one.
  *
  * <p>Safe from any thread; no future is completed on the ring loop. A request to a node that has not started yet is
- * answered once it has. A request to a node that has terminated is never answered.
+ * answered once it has. A request to a node that has terminated fails with {@code IllegalStateException}.
  */
 @DoNotImplement
 public interface TotemicNode {
@@ -173,6 +174,18 @@ public interface TotemicNode {
         return CompletableFuture.completedFuture("this node cannot be reconfigured");
     }
 
+    /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
+    @InternalApi
+    default void watchMember(final GroupMember member, final Runnable action) {
+        throw new UnsupportedOperationException("this node does not watch members");
+    }
+
+    /** Spawns an actor that belongs to the node, and to no actor of the application. */
+    @InternalApi
+    default <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
+        throw new UnsupportedOperationException("this node spawns no actors");
+    }
+
     /** What has happened on this node recently; empty if nobody writes a journal for it. */
     @InternalApi
     default NodeJournal journal() {
@@ -220,7 +233,9 @@ public interface TotemicNode {
     /**
      * Leaves the ring and stops the node. Completes when the link of the node is closed. Replicas on the node hand over
      * first: the node waits until more than half of the other replicas have their state, for at most
-     * {@code totemic.replicas.hand-over}.
+     * {@code totemic.replicas.hand-over}. Before that it waits, for as long, until the holders of locks and the
+     * instances of singletons have stopped. If one has not, the node ends without telling the others, who then wait as
+     * for a node that is cut off.
      */
     CompletionStage<Done> leave();
 

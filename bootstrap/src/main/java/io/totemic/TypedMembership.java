@@ -5,6 +5,7 @@
 package io.totemic;
 
 import io.totemic.protocol.group.MemberEvent;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -19,11 +20,16 @@ final class TypedMembership {
             final String group,
             final PayloadCodec<T> codec,
             final ActorRef<GroupEvent<T>> listener) {
+        Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(codec, "codec");
+        Objects.requireNonNull(listener, "listener");
         final ActorRef<Object> adapter = application.spawn(MemberAdapter.create(listener, codec), "totemic-member");
         final ActorRef<MemberEvent> events = adapter.narrow();
-        return node.joinBytes(group, events, MemberAdapter.WINDOW_BYTES)
-                .whenComplete((joined, failure) ->
-                        adapter.tell(failure == null ? new MemberAdapter.Joined(joined) : new MemberAdapter.Refused()))
-                .thenApply(joined -> Group.of(joined, codec));
+        return NodeRequests.leavingIfAbandoned(
+                node.joinBytes(group, events, MemberAdapter.WINDOW_BYTES)
+                        .whenComplete((joined, failure) -> adapter.tell(
+                                failure == null ? new MemberAdapter.Joined(joined) : new MemberAdapter.Refused()))
+                        .thenApply(joined -> Group.of(joined, codec)),
+                Group::leave);
     }
 }

@@ -146,7 +146,7 @@ final class KeyTable {
             [totemic]
             timeouts | word | | usual | usual, short | short is for nodes on one switch: the defaults in section totem become token 1000 and token_coefficient 100, so that the failure of a host is detected three times faster. Must be the same on all nodes.
             idle_strategy | word | | waiting | waiting, yielding, backoff, parking, busy_spin | What the ring loop does while idle: waiting yields a few times, then sleeps until a frame arrives; busy_spin has the lowest latency and occupies one core for each node; parking uses the least CPU time.
-            fencing | word | | none | none, external | Whether an external mechanism fences lost nodes, on which some quorum options rely; external acknowledges their warnings.
+            fencing | word | | none | none, external | Whether an external mechanism fences lost nodes, on which some quorum options rely. With external, leases, locks and singletons need only quorum; otherwise a majority.
             data_destination | word | | multi_destination | multi_destination, multicast | Whether a data frame is sent once to each node or once to a multicast group.
             aeron_dir | string | | | | Directory of the media driver; empty for a private one.
             corosync_clients | word | | auto | auto, yes, no | Whether programs that use Corosync's client libraries, such as Pacemaker, can connect on this host; with auto they can if the node runs as root. Only one process in a network namespace can serve them.

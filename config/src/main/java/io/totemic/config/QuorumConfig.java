@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param allowDownscale whether the votes of a node that leaves are no longer expected
  * @param expectedVotesTracking whether the highest number of expected votes is remembered
  * @param device the quorum device, if one is configured
+ * @param isFenced whether {@code totemic.fencing} is {@code external}
  */
 public record QuorumConfig(
         String provider,
@@ -39,11 +40,42 @@ public record QuorumConfig(
         TieBreaker tieBreaker,
         boolean allowDownscale,
         boolean expectedVotesTracking,
-        Optional<QuorumDeviceConfig> device) {
+        Optional<QuorumDeviceConfig> device,
+        boolean isFenced) {
 
     public QuorumConfig {
         Objects.requireNonNull(provider, "provider");
         Objects.requireNonNull(tieBreaker, "tieBreaker");
         Objects.requireNonNull(device, "device");
+    }
+
+    /** Without fencing. */
+    public QuorumConfig(
+            final String provider,
+            final int expectedVotes,
+            final int votes,
+            final boolean twoNode,
+            final boolean waitForAll,
+            final boolean waitForAllAutomatic,
+            final boolean lastManStanding,
+            final int lastManStandingWindowMs,
+            final TieBreaker tieBreaker,
+            final boolean allowDownscale,
+            final boolean expectedVotesTracking,
+            final Optional<QuorumDeviceConfig> device) {
+        this(
+                provider,
+                expectedVotes,
+                votes,
+                twoNode,
+                waitForAll,
+                waitForAllAutomatic,
+                lastManStanding,
+                lastManStandingWindowMs,
+                tieBreaker,
+                allowDownscale,
+                expectedVotesTracking,
+                device,
+                false);
     }
 }

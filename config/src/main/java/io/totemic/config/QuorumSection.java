@@ -168,6 +168,13 @@ final class QuorumSection {
         if (isFenced) {
             return;
         }
+        if (expectedVotes() < nodeList.votes()) {
+            findings.notice(
+                    quorum.line("expected_votes"),
+                    "quorum.expected_votes",
+                    "is less than the " + nodeList.votes()
+                            + " votes of the nodelist, which can let two parts be quorate at the same time");
+        }
         for (final String mode : List.of("two_node", "last_man_standing", "auto_tie_breaker")) {
             final boolean isInForce = isOn(mode)
                     && (!mode.equals("two_node") || isTwoNode())
@@ -280,6 +287,7 @@ final class QuorumSection {
                                 Math.min(VOTES_MAX, deviceVotes),
                                 device.integer("timeout"),
                                 device.integer("sync_timeout")))
-                        : Optional.empty());
+                        : Optional.empty(),
+                isFenced);
     }
 }

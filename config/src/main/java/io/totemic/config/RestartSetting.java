@@ -39,6 +39,7 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
                     "quorum.device.model",
                     "quorum.device.timeout",
                     "quorum.device.sync_timeout"),
+            of(config -> config.quorum().isFenced() ? "external" : "none", "totemic.fencing"),
             of(config -> config.system().stateDir(), "system.state_dir"),
             of(config -> config.transport().idleStrategy(), "totemic.idle_strategy"),
             of(config -> config.transport().dataDestination(), "totemic.data_destination"),

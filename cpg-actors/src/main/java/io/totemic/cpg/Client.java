@@ -23,6 +23,7 @@ final class Client {
     private final ActorRef<?> owner;
     private final CompletableFuture<GroupMember> joined;
     private final List<CompletableFuture<Done>> left = new ArrayList<>(1);
+    private final List<Runnable> watchers = new ArrayList<>(0);
     private List<MemberEvent> unreported = new ArrayList<>();
 
     Client(final Cpg.Join join) {
@@ -48,6 +49,11 @@ final class Client {
     /** Futures to complete when the member has left. */
     List<CompletableFuture<Done>> left() {
         return left;
+    }
+
+    /** What runs on the ring loop when the member has left. */
+    List<Runnable> watchers() {
+        return watchers;
     }
 
     /** Adds an event; returns whether it is the first since the last report. */

@@ -123,6 +123,9 @@ public final class Cpg {
     /** The member has died, because its listener has failed. */
     public record MemberFailed(GroupMember member) implements Command {}
 
+    /** Run {@code action} on the ring loop when the member has left, before any other node can act on that. */
+    public record WatchMember(GroupMember member, Runnable action) implements Command {}
+
     record OwnerEnded(ActorRef<?> owner) implements Command {}
 
     record LookAfterStalled() implements Command {}

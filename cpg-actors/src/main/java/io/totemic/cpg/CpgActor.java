@@ -145,6 +145,14 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     core.onDied(m.member(), effects);
                     return applied();
                 })
+                .onMessage(Cpg.WatchMember.class, m -> {
+                    if (clients.containsKey(m.member())) {
+                        clients.get(m.member()).watchers().add(m.action());
+                    } else {
+                        m.action().run();
+                    }
+                    return this;
+                })
                 .onMessage(Cpg.LeaveAll.class, m -> {
                     closed = m.replyTo();
                     core.onClose(effects);
@@ -232,6 +240,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                 i += multicasts.payloads().size();
             }
         }
+        line.takeRefused(member -> core.onRefused(member, effects));
         line.onTaken();
         return applied();
     }
@@ -317,6 +326,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     @Override
     public void completeLeave(final CpgEffect.CompleteLeave effect) {
         final Client client = clients.remove(effect.member());
+        client.watchers().forEach(Runnable::run);
         if (client.owner() != null
                 && clients.values().stream().noneMatch(other -> client.owner().equals(other.owner()))) {
             getContext().unwatch(client.owner());

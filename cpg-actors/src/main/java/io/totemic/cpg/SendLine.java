@@ -4,9 +4,18 @@
  */
 package io.totemic.cpg;
 
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.SendResult;
+import io.totemic.protocol.group.SentInOrder;
+import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -18,7 +27,16 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public final class SendLine {
 
+    /** While single multicasts of this size wait, further ones are refused. Senders of batches wait for each reply. */
+    static final long WAITING_BYTES_MAX = 32L * 1024 * 1024;
+
+    /** About the memory that a multicast needs beside its payload. */
+    private static final int MULTICAST_BYTES = 128;
+
     private final ActorRef<Cpg.Command> cpg;
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final Set<GroupMember> refused = new ConcurrentSkipListSet<>();
+    private volatile boolean isClosed;
     private final Queue<Cpg.Sending> waiting = new ConcurrentLinkedQueue<>();
     private final Cpg.SendsWaiting sendsWaiting = new Cpg.SendsWaiting(this);
     private final AtomicBoolean isTold = new AtomicBoolean();
@@ -35,8 +53,43 @@ public final class SendLine {
 
     /** Adds a multicast. */
     public void send(final Cpg.Sending sending) {
-        waiting.add(sending);
-        tell();
+        if (sending instanceof Cpg.Multicast multicast && !isClosed && waitingBytes.get() >= WAITING_BYTES_MAX) {
+            refused.add(multicast.member());
+            multicast.result().complete(SendResult.TryAgain.INSTANCE);
+        } else {
+            waiting.add(sending);
+            waitingBytes.addAndGet(bytesOf(sending));
+        }
+        if (isClosed) {
+            close(Runnable::run);
+        } else {
+            tell();
+        }
+    }
+
+    /** The service has ended: refuses what waits, and all that is sent later. */
+    public void close(final Executor callbacks) {
+        isClosed = true;
+        for (Cpg.Sending sending = poll(); sending != null; sending = poll()) {
+            if (sending instanceof Cpg.Multicast multicast) {
+                callbacks.execute(() -> multicast.result().complete(SendResult.NotMember.INSTANCE));
+            } else if (sending instanceof Cpg.MulticastInOrder batch) {
+                batch.replyTo().tell(new SentInOrder(0, SendResult.NotMember.INSTANCE));
+            }
+        }
+    }
+
+    private static long bytesOf(final Cpg.Sending sending) {
+        return sending instanceof Cpg.Multicast multicast ? (long) MULTICAST_BYTES + multicast.payload().length : 0;
+    }
+
+    /** Takes the members that were refused here, and wait to hear of capacity. */
+    void takeRefused(final Consumer<GroupMember> action) {
+        if (!refused.isEmpty()) {
+            final List<GroupMember> taken = List.copyOf(refused);
+            taken.forEach(refused::remove);
+            taken.forEach(action);
+        }
     }
 
     /** The service starts to take multicasts: it is notified again of those that are sent from here on. */
@@ -46,7 +99,9 @@ public final class SendLine {
 
     /** The next multicast; null if none is waiting. */
     Cpg.Sending poll() {
-        return waiting.poll();
+        final Cpg.Sending next = waiting.poll();
+        waitingBytes.addAndGet(-bytesOf(next));
+        return next;
     }
 
     /** The service takes no more for now. */

@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 public final class LeaseTerm {
 
     private final LongSupplier nowNs;
+    private final boolean isFenced;
     private final QuorumLease lease = new QuorumLease(this);
     private long sinceNs = Long.MIN_VALUE;
     private long termNs;
@@ -23,6 +24,9 @@ public final class LeaseTerm {
     private volatile long untilNs = Long.MIN_VALUE;
     private volatile long lastUntilNs = Long.MIN_VALUE;
     private volatile boolean isQuorate;
+    private volatile long notBeforeNs = Long.MIN_VALUE;
+    private volatile RingId ring;
+    private volatile PrimaryRule rule = PrimaryRule.QUORATE;
 
     /**
      * A lease that is not held.
@@ -30,7 +34,18 @@ public final class LeaseTerm {
      * @param nowNs the clock of the node; called by any thread
      */
     public LeaseTerm(final LongSupplier nowNs) {
+        this(nowNs, false);
+    }
+
+    /** The same, for a cluster in which something else may fence lost nodes. */
+    public LeaseTerm(final LongSupplier nowNs, final boolean isFenced) {
         this.nowNs = nowNs;
+        this.isFenced = isFenced;
+    }
+
+    /** Whether something else fences lost nodes. */
+    public boolean isFenced() {
+        return isFenced;
     }
 
     /** The side that applications read. */
@@ -43,11 +58,32 @@ public final class LeaseTerm {
     }
 
     boolean isHeld() {
-        return isQuorate && nowNs.getAsLong() < untilNs;
+        final long atNs = nowNs.getAsLong();
+        return isQuorate && atNs < untilNs && atNs >= notBeforeNs;
+    }
+
+    boolean isHeldOn(final RingId expected) {
+        // The ring is written before the lease begins, so it is read after.
+        return isHeld() && expected.equals(ring);
     }
 
     Duration remaining() {
-        return isQuorate ? until(untilNs, nowNs.getAsLong()) : Duration.ZERO;
+        return isHeld() ? until(untilNs, nowNs.getAsLong()) : Duration.ZERO;
+    }
+
+    Duration untilStart() {
+        return until(notBeforeNs, nowNs.getAsLong());
+    }
+
+    PrimaryRule rule() {
+        return rule;
+    }
+
+    /** Votes were counted on this ring, whose lease begins no sooner than given. Called before {@link #quorate}. */
+    public void counted(final RingId newRing, final PrimaryRule newRule, final long newNotBeforeNs) {
+        ring = newRing;
+        rule = newRule;
+        notBeforeNs = newNotBeforeNs;
     }
 
     /**
@@ -62,7 +98,7 @@ public final class LeaseTerm {
         return endNs == Long.MIN_VALUE || endNs <= atNs ? Duration.ZERO : Duration.ofNanos(endNs - atNs);
     }
 
-    /** Whether the current configuration is quorate. Called by the vote count. */
+    /** Whether the current configuration is quorate and primary. Called by the vote count. */
     public void quorate(final boolean isNowQuorate) {
         isQuorate = isNowQuorate;
     }

@@ -13,8 +13,13 @@ import java.util.function.LongSupplier;
  * arrives, all other members have had it since this node last had it, so they cannot be quorate without this node
  * before the token timeout has passed and they have reached consensus. A node that is cut off, or whose process stood
  * still, loses its lease by its own clock, whether it has noticed or not. As long as clocks run equally fast, two nodes
- * on different rings never hold it at once by a majority of the configured votes. This requires that a node that
- * crashed does not return within the token timeout, since it has forgotten that it was a member.
+ * on different rings never hold it at once.
+ *
+ * <p>That takes more than quorum. A ring that is quorate without a majority, as with {@code two_node}, has a lease only
+ * with {@code totemic { fencing: external }}. And if a member may have been restarted while an absent node still relies
+ * on it, the lease begins one token timeout after the ring.
+ *
+ * <p>The clock does not run while a host is suspended or a virtual machine is paused. Only fencing tokens protect then.
  *
  * <p>Safe from any thread. Only the node renews its lease.
  */
@@ -50,6 +55,24 @@ public final class QuorumLease {
     /** For how long the lease is held if no further token arrives; zero if it is not held. */
     public Duration remaining() {
         return term.remaining();
+    }
+
+    /** Whether the lease is held, and this is its ring: what was granted on another ring may have passed on since. */
+    @InternalApi
+    public boolean isHeldOn(final RingId ring) {
+        return term.isHeldOn(ring);
+    }
+
+    /** For how long the lease of the current ring still waits for those of earlier rings to end. */
+    @InternalApi
+    public Duration untilStart() {
+        return term.untilStart();
+    }
+
+    /** Which rings have a lease. */
+    @InternalApi
+    public PrimaryRule primaryRule() {
+        return term.rule();
     }
 
     /** The clock by which the lease ends: that of its node, which is virtual in a simulation. */

@@ -9,12 +9,14 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
+import io.totemic.quorum.core.LeaseStart;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.QuorumMessage.Parameter;
 import io.totemic.quorum.core.RingContinuity;
@@ -72,6 +74,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private NodeSet lastLeft = NodeSet.EMPTY;
     private final RingContinuity continuity = new RingContinuity();
     private boolean hasLease;
+    private final LeaseStart leaseStart = new LeaseStart();
+    private boolean wasPrimary;
 
     /** Creates the behaviour of the votequorum service of one node. Must run on the ring loop of the node. */
     public static Behavior<ProtocolMessage> create(
@@ -107,8 +111,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                         settings.roster(),
                         known.agreed()));
         core = new RingTally(settings, stored);
-        lease.quorate(core.status().verdict().isQuorate());
         this.time = time;
+        updateLease(core.status());
         this.store = store;
         final ActorRef<ProtocolMessage> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new VoteQuorum.DeadlinesDue(time.nowNs())));
@@ -215,6 +219,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         if (changed.configuration() instanceof TransitionalConfiguration transitional) {
             lastLeft = transitional.left();
             continuity.onLeft(transitional.left());
+            leaseStart.onLeft(transitional.left(), time.nowNs());
         } else if (changed.configuration() instanceof RegularConfiguration regular) {
             log("Sync members", regular.members());
             logUnlessEmpty("Sync joined", regular.joined());
@@ -267,16 +272,35 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     @Override
     public void publish(final QuorumEffect.Publish effect) {
         final QuorumStatus status = effect.status();
-        lease.quorate(status.verdict().isQuorate());
+        final boolean isPrimary = updateLease(status);
         if (status.verdict().state() == QuorumVerdict.State.PENDING) {
-            final Duration remaining = wasQuorate && !isLeaving ? lease.remainingAfterRing() : Duration.ZERO;
+            final Duration remaining = wasPrimary && !isLeaving ? lease.remainingAfterRing() : Duration.ZERO;
             hasLease = !remaining.isZero();
             tell(new VoteQuorum.VerdictChanged(status, remaining));
         } else {
             continuity.onVerdict();
+            if (status.verdict().isQuorate() && !isPrimary && (wasPrimary || !wasQuorate)) {
+                QUORUM.warn("No lease, lock or singleton of Totemic is granted: {}", PrimaryRule.NOT_PRIMARY);
+            }
+            wasPrimary = isPrimary;
             log(status);
             tell(new VoteQuorum.VerdictChanged(status));
         }
+    }
+
+    /** Returns whether the ring is primary. */
+    private boolean updateLease(final QuorumStatus status) {
+        final PrimaryRule rule = LeaseStart.ruleOf(core.countedBy(), lease.isFenced());
+        final boolean isPrimary = rule.isPrimary(status.members(), status.verdict());
+        if (!isPrimary) {
+            lease.quorate(false);
+        }
+        lease.counted(
+                status.ringId(),
+                rule,
+                isPrimary ? leaseStart.onPrimary(status, rule, lease.termNs(), time.nowNs()) : Long.MIN_VALUE);
+        lease.quorate(isPrimary);
+        return isPrimary;
     }
 
     private void tell(final VoteQuorum.VerdictChanged changed) {

@@ -332,7 +332,8 @@ public final class DrivenRun {
                                     IntStream.rangeClosed(1, settings.nodes()).toArray()),
                             settings.hasSystemPerNode(),
                             tasks,
-                            () -> apply(new Action.Leave(id))));
+                            () -> apply(new Action.Leave(id)),
+                            () -> apply(new Action.Crash(id))));
             onStarted.accept(id);
         }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -41,6 +42,7 @@ final class NodeActors {
     private final SimulatedNode node;
     private final NodeTasks tasks;
     private final Runnable onLeave;
+    private final Runnable onAbandon;
     private final TotemicNode totemic;
     private final ActorSystem<?> own;
     private final List<ActorRef<?>> users = new ArrayList<>();
@@ -53,6 +55,7 @@ final class NodeActors {
      *
      * @param configured all nodes of the cluster
      * @param onLeave makes the node leave
+     * @param onAbandon ends the node without notice
      */
     NodeActors(
             final SimulatedSystem system,
@@ -60,11 +63,13 @@ final class NodeActors {
             final NodeSet configured,
             final boolean hasOwnSystem,
             final NodeTasks tasks,
-            final Runnable onLeave) {
+            final Runnable onLeave,
+            final Runnable onAbandon) {
         this.system = system;
         this.node = node;
         this.tasks = tasks;
         this.onLeave = onLeave;
+        this.onAbandon = onAbandon;
         node.actors().forEach(actor -> tasks.ownProtocolActor(node, actor));
         node.whenDead(this::end);
         final NodeId self = node.process().node();
@@ -162,6 +167,9 @@ final class NodeActors {
             // The simulation does this, since it must know that the node leaves.
             node.terminated().thenAccept(leave.left()::complete);
             onLeave.run();
+        } else if (command instanceof NodeGuardian.Abandon abandon) {
+            node.whenDead(() -> abandon.left().complete(Done.getInstance()));
+            onAbandon.run();
         } else {
             protocolActors.guardian().tell(command);
         }

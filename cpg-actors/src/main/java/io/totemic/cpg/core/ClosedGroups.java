@@ -293,6 +293,15 @@ public final class ClosedGroups {
         notifyFlowControl(out);
     }
 
+    /** A message of the member was answered {@code TryAgain} before it got here. */
+    public void onRefused(final GroupMember member, final Effects<CpgEffect> out) {
+        final LocalMember local = localOf(member);
+        if (local != null) {
+            local.isTryingAgain = true;
+            notifyFlowControl(out);
+        }
+    }
+
     /** Answers {@code ticket} as soon as there is capacity for messages of the member. */
     public void onAwaitCapacity(final GroupMember member, final long ticket, final Effects<CpgEffect> out) {
         final LocalMember local = localOf(member);

@@ -45,8 +45,8 @@ public final class Subscription {
         if (windowBytes == 0) {
             return true;
         }
-        if (outstandingBytes == 0 && backlog.isEmpty()) {
-            // The time without progress starts with the first event that the member has not consumed.
+        if (backlog.isEmpty()) {
+            // A stall counts from when events begin to wait. An idle member need not have acknowledged its last ones.
             lastTakenNs = nowNs;
         }
         if (backlog.isEmpty() && outstandingBytes < windowBytes) {

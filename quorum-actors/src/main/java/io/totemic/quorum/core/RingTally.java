@@ -287,6 +287,11 @@ public final class RingTally {
         return isSuspended || !isSynchronised ? "a configuration is being formed" : rosters.refusalOf(changed.roster());
     }
 
+    /** The settings with the roster by which this node counts. */
+    public VoteQuorumSettings countedBy() {
+        return rosters.isAgreed() ? settings.with(rosters.agreed()) : settings;
+    }
+
     /** What this node knows of the roster is on its disk. */
     public void onStored(final RosterRecord record, final Effects<QuorumEffect> out) {
         final QuorumMessage promise = isSynchronised ? rosters.onStored(record) : null;

@@ -1,0 +1,29 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.calls;
+
+import io.totemic.annotation.InternalApi;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** The threads on which application code is called back. No actor of Totemic needs them, so that code may block. */
+@InternalApi
+public final class Callbacks {
+    private Callbacks() {}
+
+    /** Those of this actor system. If they are gone with it, a task runs on the thread that submits it. */
+    public static Executor of(final ActorSystem<?> system) {
+        final Executor pool = system.dispatchers().lookup(DispatcherSelector.fromConfig("totemic.callback-dispatcher"));
+        return task -> {
+            try {
+                pool.execute(task);
+            } catch (final RejectedExecutionException gone) {
+                task.run();
+            }
+        };
+    }
+}
