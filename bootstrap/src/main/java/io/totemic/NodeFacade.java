@@ -84,6 +84,7 @@ public final class NodeFacade implements TotemicNode {
                 })
                 .whenComplete((done, failure) -> replicas.users().end());
         replicas.onMissing(this::readmit);
+        replicas.primaryRule(() -> protocolActors.getNow(null).lease().primaryRule());
     }
 
     @Override
@@ -99,6 +100,11 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     public <T> PayloadCodec<T> codecOf(final Class<T> type) {
+        return codecOf(PayloadType.of(type));
+    }
+
+    @Override
+    public <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
         return new SerializedPayloads<>(application.system(), type);
     }
 

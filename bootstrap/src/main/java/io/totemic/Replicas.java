@@ -11,6 +11,7 @@ import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgMessage;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFiles;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -116,6 +118,7 @@ public final class Replicas {
     private final RecordFiles files = new RecordFiles();
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
+    private volatile Supplier<PrimaryRule> primaryRule = () -> PrimaryRule.QUORATE;
     private volatile Runnable onMissing = () -> {};
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
@@ -130,6 +133,16 @@ public final class Replicas {
     /** Sets what to run when replicas cannot decide without absent nodes. */
     void onMissing(final Runnable newOnMissing) {
         onMissing = newOnMissing;
+    }
+
+    void primaryRule(final Supplier<PrimaryRule> current) {
+        primaryRule = current;
+    }
+
+    /** Which rings are primary. Known when the node has started. */
+    @InternalApi
+    public PrimaryRule primaryRule() {
+        return primaryRule.get();
     }
 
     /** Called by a replica that cannot decide without absent nodes. */

@@ -476,6 +476,11 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     }
 
     @Override
+    public <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
+        return node.codecOf(type);
+    }
+
+    @Override
     public ActorSystem<?> system() {
         return system;
     }

@@ -61,9 +61,15 @@ public interface TotemicNode {
 
     /**
      * The codec for messages of {@code type} in this actor system: the serializer that
-     * {@code pekko.actor.serialization-bindings} names for them, or CBOR by Jackson if it names none.
+     * {@code pekko.actor.serialization-bindings} names for them, or CBOR by Jackson if it names none. It refuses a
+     * message that would not be read as it was written.
      */
     <T> PayloadCodec<T> codecOf(Class<T> type);
+
+    /** The same for a generic type. */
+    default <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
+        throw new UnsupportedOperationException("this node has no codecs for generic types");
+    }
 
     /**
      * Joins a group whose messages are bytes. Completes when the join has been delivered on this node. The listener

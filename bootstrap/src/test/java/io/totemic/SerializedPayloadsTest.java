@@ -7,6 +7,7 @@ package io.totemic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.typesafe.config.ConfigFactory;
 import java.io.NotSerializableException;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,7 @@ class SerializedPayloadsTest {
     static final class Broken {
         private final List<Integer> answers = List.of();
 
+        @JsonProperty
         public int getAnswer() {
             return answers.get(0);
         }
@@ -90,7 +92,7 @@ class SerializedPayloadsTest {
     }
 
     private static <T> PayloadCodec<T> codec(final Class<T> type) {
-        return new SerializedPayloads<>(SYSTEM, type);
+        return new SerializedPayloads<>(SYSTEM, PayloadType.of(type));
     }
 
     @Test

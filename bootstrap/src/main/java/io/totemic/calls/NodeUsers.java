@@ -83,6 +83,11 @@ public final class NodeUsers {
         return isLeftInUse;
     }
 
+    /** Whether the node has begun to leave. */
+    public synchronized boolean isLeaving() {
+        return isLeaving;
+    }
+
     /** Whether the node has ended. */
     public boolean hasEnded() {
         return hasEnded;

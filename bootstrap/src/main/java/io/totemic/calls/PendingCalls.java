@@ -36,6 +36,10 @@ public final class PendingCalls {
     /** Nor while the pending ones have this size. */
     public static final long BYTES_MAX = 16L * 1024 * 1024;
 
+    /** What a call beyond these limits is told. */
+    public static final String TOO_MANY = "too many calls are pending on this node, at most " + CALLS_MAX + " calls or "
+            + BYTES_MAX + " bytes: wait for earlier ones";
+
     /** Why a call ends without an answer of the service. */
     public enum Cause {
         /** Not admitted, because too many are pending. */
@@ -147,10 +151,7 @@ public final class PendingCalls {
         } else if (refusal != null) {
             call.complete(() -> fallback.of(Cause.ENDED, refusal));
         } else {
-            call.complete(() -> fallback.of(
-                    Cause.FULL,
-                    "too many calls are pending on this node, at most " + CALLS_MAX + " calls or " + BYTES_MAX
-                            + " bytes: wait for earlier ones"));
+            call.complete(() -> fallback.of(Cause.FULL, TOO_MANY));
         }
         return call.reply;
     }

@@ -5,87 +5,112 @@
 package io.totemic.map;
 
 import io.totemic.ReplicaDispatcher;
+import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.calls.Callbacks;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.Receipts;
+import io.totemic.calls.Subscribers;
+import io.totemic.map.ReplicatedMap.Attach;
 import io.totemic.map.ReplicatedMap.CallRead;
 import io.totemic.map.ReplicatedMap.CallWrite;
+import io.totemic.map.ReplicatedMap.Close;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.ReplicatedMap.Mirror;
+import io.totemic.map.ReplicatedMap.Departed;
+import io.totemic.map.ReplicatedMap.Drained;
+import io.totemic.map.ReplicatedMap.Event;
+import io.totemic.map.ReplicatedMap.ForRepeater;
+import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.ReplicatedMap.Read;
 import io.totemic.map.ReplicatedMap.ReadAgain;
 import io.totemic.map.ReplicatedMap.ReadAnswered;
 import io.totemic.map.ReplicatedMap.ReadDue;
 import io.totemic.map.ReplicatedMap.ReadLocal;
-import io.totemic.map.ReplicatedMap.TickAnswered;
+import io.totemic.map.ReplicatedMap.Receipt;
 import io.totemic.map.ReplicatedMap.TickDue;
-import io.totemic.map.ReplicatedMap.Viewed;
 import io.totemic.map.ReplicatedMap.Watch;
 import io.totemic.map.ReplicatedMap.WatcherEnded;
+import io.totemic.map.ReplicatedMap.Withdraw;
 import io.totemic.map.ReplicatedMap.WriteAll;
-import io.totemic.map.ReplicatedMap.WriteAnswered;
+import io.totemic.map.ReplicatedMap.WriteReply;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
-import io.totemic.replicated.ExactlyOnce;
-import io.totemic.replicated.ReplicatedStateMachine;
-import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.Observation;
+import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** The map of one node: a replica of its state, and the clients and watchers on this node. */
 final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
+    /** How long pending calls may still take when the map is closed. */
+    private static final Duration DRAINED_WITHIN = Duration.ofSeconds(1);
 
+    private enum Stage {
+        OPEN,
+        DRAINING,
+        HANDING_OVER
+    }
+
+    private final TimerScheduler<Command<K, V>> timers;
+    private final NodeUsers users;
     private final EntryCodec<K, V> codec;
-    private final ActorRef<ReplicatedStateMachine.Command<MapState, MapCommand, MapResult>> replica;
-    private final Executor callbacks;
-    private final OpenWrites<K, V> writes;
+    private final long limitBytes;
+    private final Repeater<MapState, MapCommand, MapResult, Command<K, V>> replica;
     private final SharedReads<K, V> reads;
-    private final Watchers<K, V> watchers;
+    private final Receipts receipts;
+    private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
     private final TickTimer<K, V> ticks;
-    private final List<AtomicReference<Snapshot<K, V>>> mirrors = new ArrayList<>();
-    private Snapshot<K, V> latest = Snapshot.nothing();
+    private final List<MapCalls<K, V>> handles = new ArrayList<>();
+    private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
+    private Stage stage = Stage.OPEN;
+    private String ended = "";
 
-    @SuppressWarnings("unchecked") // adapters need a class, which has no type parameters
     MapActor(
             final ActorContext<Command<K, V>> context,
             final TimerScheduler<Command<K, V>> timers,
             final TotemicNode node,
             final String name,
             final MapSettings<K, V> settings,
-            final Executor callbacks) {
+            final EntryCodec<K, V> codec) {
         super(context);
-        codec = new EntryCodec<>(settings.keys(node), settings.values(node));
-        this.callbacks = callbacks;
-        replica = context.spawn(
-                ExactlyOnce.create(
+        this.timers = timers;
+        this.codec = codec;
+        users = node.replicas().users();
+        limitBytes = settings.limitBytes();
+        replica = new Repeater<>(
+                context,
+                timers,
+                ForRepeater::new,
+                new Repeater.Subject<>(
                         node,
                         ReplicatedMap.GROUP_PREFIX + name,
                         new MapMachine(),
                         settings.replication(),
                         MapCodecs.RESULTS,
                         settings.patience()),
-                "replica",
-                ReplicaDispatcher.PROPS);
-        // A map stops when its replica stops, and so do clients that watch it.
-        context.watch(replica);
-        replica.tell(
-                new Subscribe<>(context.messageAdapter((Class<View<MapState>>) (Class<?>) View.class, Viewed::new)));
-        writes = new OpenWrites<>(codec, settings.limitBytes(), this::execute);
+                ReplicaDispatcher.PROPS,
+                this::onObserved);
         reads = new SharedReads<>(timers, settings.patience(), replica, context.getSelf());
-        watchers = new Watchers<>(codec);
+        receipts = new Receipts(context, Receipt::new);
+        watchers = new Subscribers<>(receipts, (before, now) -> MapEvents.between(before, now, codec));
         ticks = new TickTimer<>(timers);
     }
 
@@ -94,75 +119,139 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
                 .onSignal(PostStop.class, signal -> {
-                    writes.giveUp();
-                    reads.giveUp();
-                    publish(new Snapshot<>(latest.state(), latest.place(), Role.SUSPENDED, codec));
+                    end(users.hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
+                    watchers.flush();
+                    handles.forEach(handle -> handle.pending().stop(ended));
+                    return this;
+                })
+                .onSignal(PreRestart.class, signal -> {
+                    end(MapCalls.STOPPED);
+                    handles.forEach(handle -> getContext().getSelf().tell(new Attach<>(handle)));
                     return this;
                 })
                 .build();
     }
 
     private Behavior<Command<K, V>> onMessage(final Command<K, V> message) {
-        if (message instanceof CallWrite<K, V> call) {
-            writes.add(
-                    call.writes(),
-                    reply -> callbacks.execute(() -> call.client().accept(reply)));
+        if (message instanceof ForRepeater<K, V> wrapped) {
+            replica.on(wrapped.signal());
+        } else if (message instanceof CallWrite<K, V> call) {
+            onCall(call);
         } else if (message instanceof WriteAll<K, V> write) {
-            writes.add(write.writes(), write.replyTo()::tell);
-        } else if (message instanceof WriteAnswered<K, V> answered) {
-            writes.onAnswer(answered.number(), answered.answer(), latest.role());
+            write(
+                    write.writes().stream().map(Write::key).toList(),
+                    known -> known.encode(write.writes()),
+                    reply -> write.replyTo().tell(reply.get()));
+        } else if (message instanceof Withdraw<K, V> withdrawn) {
+            replica.withdraw(withdrawn.number());
         } else if (message instanceof CallRead<K, V> call) {
-            reads.add(reply -> callbacks.execute(() -> call.client().accept(reply)));
+            reads.add(call.client());
         } else if (message instanceof Read<K, V> read) {
             reads.add(read.replyTo()::tell);
         } else if (message instanceof ReadAnswered<K, V> answered) {
-            reads.onAnswer(answered.lastAsked(), answered.answer(), latest.role(), codec);
+            reads.onAnswer(answered.lastAsked(), answered.answer(), latest.map().role(), codec);
         } else if (message instanceof ReadAgain<K, V>) {
             reads.ask();
         } else if (message instanceof ReadDue<K, V> due) {
-            reads.onDue(due.due(), latest.role());
+            reads.onDue(due.due(), latest.map().role());
         } else if (message instanceof ReadLocal<K, V> read) {
-            read.replyTo().tell(latest);
-        } else if (message instanceof Mirror<K, V> mirror) {
-            mirrors.add(mirror.latest());
-            mirror.latest().set(latest);
-        } else if (message instanceof Viewed<K, V> viewed) {
-            onView(viewed.view());
+            read.replyTo().tell(latest.map());
+        } else if (message instanceof Attach<K, V> attach) {
+            handles.add(attach.handle());
+            attach.handle().onAttached(codec, Callbacks.of(getContext().getSystem()));
+            attach.handle().show(latest.map());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
-            watchers.add(watch.watcher(), latest);
-        } else if (message instanceof WatcherEnded<K, V> ended) {
-            watchers.remove(ended.watcher());
+            watchers.add(watch.watcher());
+        } else if (message instanceof WatcherEnded<K, V> gone) {
+            watchers.remove(gone.watcher());
+        } else if (message instanceof Receipt<K, V> receipt) {
+            receipts.on(receipt.receipt());
         } else if (message instanceof TickDue<K, V> due) {
             tick(due.number());
-        } else if (message instanceof TickAnswered<K, V> answered) {
-            ticks.onAnswer(answered.isCounted());
+        } else if (message instanceof Close<K, V> && stage == Stage.OPEN) {
+            stage = Stage.DRAINING;
+            timers.startSingleTimer(new Drained<>(), DRAINED_WITHIN);
+        } else if (message instanceof Departed<K, V>) {
+            return Behaviors.stopped();
+        }
+        if (stage == Stage.DRAINING && (message instanceof Drained<K, V> || (replica.isIdle() && reads.isIdle()))) {
+            handOver();
         }
         return this;
     }
 
-    private void onView(final View<MapState> view) {
-        publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
-        ticks.onView(view);
+    private void onCall(final CallWrite<K, V> call) {
+        if (call.reply().isDone()) {
+            call.client().accept(() -> new NotDone<>(Reason.NOT_READY, "it was withdrawn"));
+            return;
+        }
+        final long number = write(call.keys(), call.writes(), call.client());
+        final ActorRef<Command<K, V>> self = getContext().getSelf();
+        call.reply().onAbandoned(() -> self.tell(new Withdraw<>(number)));
+    }
+
+    /** Returns the number of the command, if there is one. The client chooses the thread that decodes its reply. */
+    private long write(
+            final List<K> keys,
+            final Function<EntryCodec<K, V>, EncodedWrites> writes,
+            final Consumer<Supplier<WriteReply<K, V>>> client) {
+        final EncodedWrites encoded;
+        try {
+            encoded = writes.apply(codec);
+        } catch (final RuntimeException e) {
+            client.accept(() -> Refusals.of(e));
+            return 0;
+        }
+        return replica.add(new OpenWrite(encoded, limitBytes, answer -> {
+            final Role role = latest.map().role();
+            client.accept(() -> answer instanceof Done<MapResult> done
+                    ? OpenWrite.replyTo(keys, done, codec, limitBytes)
+                    : Refusals.of(answer, role));
+        }));
+    }
+
+    /** As when the node leaves: a rolling deploy that closes its maps first must not lose them. */
+    private void handOver() {
+        stage = Stage.HANDING_OVER;
+        end(MapCalls.CLOSED);
+        final Replicas.Depart depart = new Replicas.Depart(new CompletableFuture<>());
+        getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed<>());
+        replica.tell(depart);
+    }
+
+    private void end(final String reason) {
+        if (ended.isEmpty()) {
+            ended = reason;
+            publish(latest.map().suspended());
+            timers.cancel(TickTimer.class);
+        }
+        replica.end(ended);
+        reads.giveUp(ended);
+    }
+
+    private void onObserved(final Observation<MapState> observation) {
+        if (!observation.ended().isEmpty()) {
+            end(observation.ended());
+        } else if (ended.isEmpty()) {
+            final View<MapState> view = observation.view();
+            publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
+            ticks.onView(view);
+            reads.onObserved(observation);
+        }
     }
 
     private void publish(final Snapshot<K, V> now) {
-        final Snapshot<K, V> before = latest;
-        latest = now;
-        mirrors.forEach(mirror -> mirror.set(latest));
-        watchers.onView(before, latest);
-    }
-
-    private void execute(final MapCommand command, final Function<Answer<MapResult>, Command<K, V>> answered) {
-        final ActorRef<Command<K, V>> self = getContext().getSelf();
-        replica.tell(ReplicatedStateMachine.execute(command, answer -> self.tell(answered.apply(answer))));
+        latest = latest.next(now);
+        handles.forEach(handle -> handle.show(now));
+        watchers.publish(latest);
     }
 
     private void tick(final long number) {
         ticks.onDue(number);
-        execute(
+        replica.add(Repeater.Request.of(
                 new MapCommand.Tick(number),
-                answer -> new TickAnswered<>(
-                        answer instanceof Done<MapResult> done && done.result().equals(new MapResult.Ticked(true))));
+                answer -> ticks.onAnswer(
+                        answer instanceof Done<MapResult> done && done.result().equals(new MapResult.Ticked(true)))));
     }
 }

@@ -5,9 +5,11 @@
 package io.totemic.map;
 
 import io.totemic.PayloadCodec;
+import io.totemic.PayloadType;
 import io.totemic.TotemicNode;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.replicated.Patience;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
@@ -17,8 +19,8 @@ import java.util.function.Function;
 /**
  * The types of a map and its limits. All nodes should have the same settings.
  *
- * <p>Keys are compared by their encoded form, so equal keys must have equal bytes. This holds for strings, numbers,
- * enums and records of these, but not for sets.
+ * <p>Keys are compared by their encoded form. For a class that is all of its fields, whatever its {@code equals} says.
+ * A codec of your own must give equal keys equal bytes.
  */
 public final class MapSettings<K, V> {
 
@@ -48,18 +50,30 @@ public final class MapSettings<K, V> {
         this.keys = keys;
         this.values = values;
         this.limitBytes = limitBytes;
-        this.patience = Objects.requireNonNull(patience, "patience");
+        this.patience = Patience.checked(patience);
         this.replication = replication;
     }
 
     /** Keys and values that are serialised like messages of a group; see {@link TotemicNode#codecOf}. */
     public static <K, V> MapSettings<K, V> of(final Class<K> keys, final Class<V> values) {
+        return of(PayloadType.of(keys), PayloadType.of(values));
+    }
+
+    /** The same with values of a generic type, such as {@code new PayloadType<List<Order>>() {}}. */
+    public static <K, V> MapSettings<K, V> of(final Class<K> keys, final PayloadType<V> values) {
+        return of(PayloadType.of(keys), values);
+    }
+
+    /** The same with keys and values of generic types. */
+    public static <K, V> MapSettings<K, V> of(final PayloadType<K> keys, final PayloadType<V> values) {
         return new MapSettings<>(
                 node -> node.codecOf(keys), node -> node.codecOf(values), LIMIT_BYTES, PATIENCE, IN_MEMORY);
     }
 
     /** Keys and values with these codecs. */
     public static <K, V> MapSettings<K, V> of(final PayloadCodec<K> keys, final PayloadCodec<V> values) {
+        Objects.requireNonNull(keys, "keys");
+        Objects.requireNonNull(values, "values");
         return new MapSettings<>(node -> keys, node -> values, LIMIT_BYTES, PATIENCE, IN_MEMORY);
     }
 
@@ -105,12 +119,8 @@ public final class MapSettings<K, V> {
         return new MapSettings<>(keys, values, limitBytes, patience, replication.durable(logBytes));
     }
 
-    PayloadCodec<K> keys(final TotemicNode node) {
-        return keys.apply(node);
-    }
-
-    PayloadCodec<V> values(final TotemicNode node) {
-        return values.apply(node);
+    EntryCodec<K, V> codec(final TotemicNode node) {
+        return new EntryCodec<>(keys.apply(node), values.apply(node));
     }
 
     long limitBytes() {

@@ -26,8 +26,8 @@ public enum Reason {
     /** Nothing was done: the map would exceed its limit. Writes that make it smaller are still possible. */
     FULL,
     /**
-     * Nothing was done, and never will be: a key or value cannot be encoded or is too large, or the cluster has no
-     * quorum provider.
+     * Nothing was done, and never will be: a key or value cannot be encoded or is too large, the cluster has no quorum
+     * provider, or the map has ended on this node.
      */
     REFUSED
 }

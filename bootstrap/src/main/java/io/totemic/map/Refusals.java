@@ -4,9 +4,10 @@
  */
 package io.totemic.map;
 
+import io.totemic.UnsendableMessageException;
 import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
@@ -24,8 +25,15 @@ final class Refusals {
         if (answer instanceof Refused<?> refused) {
             return new NotDone<>(Reason.REFUSED, refused.reason());
         }
-        return answer instanceof NotQuorate<?>
-                ? new NotDone<>(Reason.NOT_QUORATE, "there is no quorum on this node")
-                : new NotDone<>(Reason.UNKNOWN, "the ring changed while the operation was in progress");
+        return answer instanceof ReplicatedStateMachine.Unknown<?> unknown
+                ? new NotDone<>(Reason.UNKNOWN, unknown.reason())
+                : new NotDone<>(Reason.NOT_QUORATE, "there is no quorum on this node");
+    }
+
+    /** The reply if a codec has thrown. */
+    static <K, V> NotDone<K, V> of(final RuntimeException thrown) {
+        return new NotDone<>(
+                Reason.REFUSED,
+                thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown);
     }
 }

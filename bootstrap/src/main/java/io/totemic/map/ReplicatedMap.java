@@ -8,23 +8,25 @@ import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
+import io.totemic.calls.Reply;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
@@ -41,7 +43,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * <ul>
  *   <li><b>Writes</b> are made in one order on all nodes, each once, and only with quorum. A write that was answered is
  *       part of every map that any node serves from then on. A write that is interrupted by a change of the ring is
- *       repeated, and not made again if it was made before.
+ *       repeated, and not made again if it was made before. Writes of one thread are made in the order of its calls,
+ *       with keys and values as they were at the call.
  *   <li><b>{@link #get} and {@link #read}</b> are linearizable: they see every write that was answered before they were
  *       called, on whatever node. They take one or two rotations of the token, as a write does. Reads that come
  *       together on a node share one message.
@@ -52,13 +55,16 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * </ul>
  *
  * <p>All nodes keep all entries in memory, up to {@link MapSettings#withLimitBytes}. An operation that was not done
- * fails with {@link NotDoneException}, and its {@link Reason} says what that means. Safe from any thread; futures are
- * not completed if the node terminates first.
+ * fails with {@link NotDoneException}, and its {@link Reason} says what that means. At most 32 768 calls or 16 MiB are
+ * pending; further calls fail at once.
+ *
+ * <p>Safe from any thread. Every future completes, on a thread that may block. One that is cancelled or timed out
+ * withdraws its write, unless that has been sent.
  *
  * @param <K> type of the keys
  * @param <V> type of the values
  */
-public final class ReplicatedMap<K, V> {
+public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     /** Prefix of the group names of maps. */
     static final String GROUP_PREFIX = "totemic.map/";
@@ -68,7 +74,12 @@ public final class ReplicatedMap<K, V> {
 
     /** Makes all changes if all their conditions hold, otherwise none. */
     public record WriteAll<K, V>(List<Write<K, V>> writes, ActorRef<WriteReply<K, V>> replyTo)
-            implements Command<K, V> {}
+            implements Command<K, V> {
+        public WriteAll {
+            writes = List.copyOf(writes);
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /** Requests the map as it is after all writes that were answered before; as expensive as a write. */
     public record Read<K, V>(ActorRef<ReadReply<K, V>> replyTo) implements Command<K, V> {}
@@ -77,17 +88,34 @@ public final class ReplicatedMap<K, V> {
     public record ReadLocal<K, V>(ActorRef<Snapshot<K, V>> replyTo) implements Command<K, V> {}
 
     /** Notifies the watcher of the map and its changes until the watcher stops. */
-    public record Watch<K, V>(ActorRef<Event<K, V>> watcher) implements Command<K, V> {}
+    public record Watch<K, V>(ActorRef<Event<K, V>> watcher) implements Command<K, V> {
+        public Watch {
+            Objects.requireNonNull(watcher, "watcher");
+        }
+    }
 
-    record CallWrite<K, V>(List<Write<K, V>> writes, Consumer<WriteReply<K, V>> client) implements Command<K, V> {}
+    record CallWrite<K, V>(
+            List<K> keys,
+            Function<EntryCodec<K, V>, EncodedWrites> writes,
+            Reply<?> reply,
+            Consumer<Supplier<WriteReply<K, V>>> client)
+            implements Command<K, V> {}
+
+    record Withdraw<K, V>(long number) implements Command<K, V> {}
 
     record CallRead<K, V>(Consumer<ReadReply<K, V>> client) implements Command<K, V> {}
 
-    record Mirror<K, V>(AtomicReference<Snapshot<K, V>> latest) implements Command<K, V> {}
+    record Attach<K, V>(MapCalls<K, V> handle) implements Command<K, V> {}
 
-    record Viewed<K, V>(ReplicatedStateMachine.View<MapState> view) implements Command<K, V> {}
+    record Close<K, V>() implements Command<K, V> {}
 
-    record WriteAnswered<K, V>(long number, ReplicatedStateMachine.Answer<MapResult> answer) implements Command<K, V> {}
+    record Drained<K, V>() implements Command<K, V> {}
+
+    record Departed<K, V>() implements Command<K, V> {}
+
+    record ForRepeater<K, V>(Repeater.Signal<MapState, MapResult> signal) implements Command<K, V> {}
+
+    record Receipt<K, V>(ActorIdentity receipt) implements Command<K, V> {}
 
     record ReadAnswered<K, V>(long lastAsked, ReplicatedStateMachine.Answer<MapState> answer)
             implements Command<K, V> {}
@@ -97,8 +125,6 @@ public final class ReplicatedMap<K, V> {
     record ReadDue<K, V>(Patience.Due due) implements Command<K, V> {}
 
     record TickDue<K, V>(long number) implements Command<K, V> {}
-
-    record TickAnswered<K, V>(boolean isCounted) implements Command<K, V> {}
 
     record WatcherEnded<K, V>(ActorRef<Event<K, V>> watcher) implements Command<K, V> {}
 
@@ -127,7 +153,8 @@ public final class ReplicatedMap<K, V> {
 
     /**
      * What a watcher receives: {@link Whole}, then {@link Changed} for each change. Whenever the map on this node stops
-     * serving, {@link Suspended} follows, and after that {@link Whole} again.
+     * serving, {@link Suspended} follows, and after that {@link Whole} again. At most 32 events wait in its mailbox;
+     * what happens while it is that far behind becomes one event.
      */
     public sealed interface Event<K, V> {}
 
@@ -149,42 +176,56 @@ public final class ReplicatedMap<K, V> {
     public record Suspended<K, V>() implements Event<K, V> {}
 
     private final ActorRef<Command<K, V>> actor;
-    private final AtomicReference<Snapshot<K, V>> latest;
+    private final MapCalls<K, V> calls;
+    private final Runnable onClose;
 
-    private ReplicatedMap(final ActorRef<Command<K, V>> actor, final Snapshot<K, V> first) {
+    private ReplicatedMap(final ActorRef<Command<K, V>> actor, final EntryCodec<K, V> codec, final Runnable onClose) {
         this.actor = actor;
-        latest = new AtomicReference<>(first);
-        actor.tell(new Mirror<>(latest));
+        this.onClose = onClose;
+        calls = new MapCalls<>(actor, codec);
+        calls.pending().connect(actor, new Attach<>(calls), MapCalls.STOPPED);
     }
 
-    /** Opens the map of this name on this node. Open it once, and on each node. */
+    /**
+     * Opens the map of this name on this node. Open it once, and on each node.
+     *
+     * @throws IllegalArgumentException if the name has more than 116 bytes
+     */
     public static <K, V> ReplicatedMap<K, V> open(
             final Totemic totemic, final String name, final MapSettings<K, V> settings) {
-        totemic.replicas().expect(GROUP_PREFIX + name);
-        // Callbacks may wait for the map, so they must not run on its threads.
-        final Behavior<Command<K, V>> map =
-                create(totemic, name, settings, context -> context.getSystem().executionContext());
-        return of(totemic.spawn(map, "totemic-map", ReplicaDispatcher.PROPS));
+        final EntryCodec<K, V> codec = settings.codec(totemic);
+        final Runnable onClose = totemic.replicas().expect(GROUP_PREFIX + Objects.requireNonNull(name, "name"));
+        return new ReplicatedMap<>(
+                totemic.spawn(create(totemic, name, settings, codec), "totemic-map", ReplicaDispatcher.PROPS),
+                codec,
+                onClose);
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */
     public static <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final MapSettings<K, V> settings) {
-        return create(node, name, settings, ActorContext::getExecutionContext);
+        return create(node, name, settings, settings.codec(node));
     }
 
     private static <K, V> Behavior<Command<K, V>> create(
-            final TotemicNode node,
-            final String name,
-            final MapSettings<K, V> settings,
-            final Function<ActorContext<Command<K, V>>, Executor> callbacks) {
-        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new MapActor<>(context, timers, node, name, settings, callbacks.apply(context)))));
+            final TotemicNode node, final String name, final MapSettings<K, V> settings, final EntryCodec<K, V> codec) {
+        return WholeSteps.only(Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new MapActor<>(context, timers, node, name, settings, codec))));
     }
 
-    /** The methods of a map for an actor that was spawned with {@link #create}. Keep it as long as the actor. */
+    /**
+     * The methods of a map for an actor that was spawned with {@link #create}. Keep it as long as the actor. Until the
+     * actor has told it the codecs, keys and values are passed on like messages, and must not be changed; for mutable
+     * ones use {@link #of(ActorRef, TotemicNode, MapSettings)}.
+     */
     public static <K, V> ReplicatedMap<K, V> of(final ActorRef<Command<K, V>> actor) {
-        return new ReplicatedMap<>(actor, Snapshot.nothing());
+        return new ReplicatedMap<>(actor, null, () -> {});
+    }
+
+    /** The same, with the node and the settings of that actor. */
+    public static <K, V> ReplicatedMap<K, V> of(
+            final ActorRef<Command<K, V>> actor, final TotemicNode node, final MapSettings<K, V> settings) {
+        return new ReplicatedMap<>(actor, settings.codec(node), () -> {});
     }
 
     /** The actor, for {@link Command}s. */
@@ -194,24 +235,17 @@ public final class ReplicatedMap<K, V> {
 
     /** The entry under this key. */
     public CompletionStage<Optional<Entry<V>>> get(final K key) {
-        return read().thenApply(map -> map.get(key));
+        return calls.get(key);
     }
 
     /** All entries at one moment between the call and its completion. */
     public CompletionStage<Snapshot<K, V>> read() {
-        final CompletableFuture<ReadReply<K, V>> reply = new CompletableFuture<>();
-        actor.tell(new CallRead<>(reply::complete));
-        return reply.thenApply(read -> {
-            if (read instanceof NotDone<K, V> notDone) {
-                throw new NotDoneException(notDone.reason(), notDone.explanation());
-            }
-            return (Snapshot<K, V>) read;
-        });
+        return calls.read(map -> map);
     }
 
     /** The map as this node knows it, which may be out of date. Empty and not serving until the node knows it. */
     public Snapshot<K, V> local() {
-        return latest.get();
+        return calls.latest();
     }
 
     /** Writes an entry that remains until it is removed. Completes with its version. */
@@ -221,7 +255,8 @@ public final class ReplicatedMap<K, V> {
 
     /** Writes an entry with this lifetime. Completes with its version. */
     public CompletionStage<Place> put(final K key, final V value, final Lifetime lifetime) {
-        return write(List.of(Write.put(key, value).lasting(lifetime))).thenApply(Optional::orElseThrow);
+        return calls.write(
+                List.of(Write.put(key, value).lasting(lifetime)), reply -> ((Written<K, V>) reply).version());
     }
 
     /** Writes an entry if there is none. Completes with the entry that is there; empty if this one was written. */
@@ -231,8 +266,9 @@ public final class ReplicatedMap<K, V> {
 
     /** The same, with a lifetime for the new entry. */
     public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value, final Lifetime lifetime) {
-        return call(List.of(Write.put(key, value).ifAbsent().lasting(lifetime)))
-                .thenApply(reply -> reply instanceof Unmet<K, V> unmet ? unmet.current() : Optional.empty());
+        return calls.write(
+                List.of(Write.put(key, value).ifAbsent().lasting(lifetime)),
+                reply -> reply instanceof Unmet<K, V> unmet ? unmet.current() : Optional.empty());
     }
 
     /**
@@ -246,19 +282,11 @@ public final class ReplicatedMap<K, V> {
     /**
      * Replaces the value by a function of it, which receives nothing if there is no entry. If others write the entry at
      * the same time, the function is called again with what they have written. Completes with the new entry.
+     *
+     * <p>This is a read followed by a write, so a later write of the same thread may be made first.
      */
     public CompletionStage<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
-        return get(key).thenCompose(entry -> update(key, function, entry));
-    }
-
-    private CompletionStage<Entry<V>> update(
-            final K key, final Function<Optional<V>, V> function, final Optional<Entry<V>> current) {
-        final V value = function.apply(current.map(Entry::value));
-        final Write<K, V> put = Write.put(key, value);
-        return call(List.of(current.map(entry -> put.ifVersion(entry.version())).orElseGet(put::ifAbsent)))
-                .thenCompose(reply -> reply instanceof Written<K, V> written
-                        ? CompletableFuture.completedFuture(new Entry<>(value, written.version()))
-                        : update(key, function, ((Unmet<K, V>) reply).current()));
+        return calls.update(key, function);
     }
 
     /** Removes an entry. Completes with whether there was one. */
@@ -276,9 +304,9 @@ public final class ReplicatedMap<K, V> {
      * empty if a condition does not hold.
      */
     public CompletionStage<Optional<Place>> write(final List<Write<K, V>> writes) {
-        return call(writes)
-                .thenApply(reply ->
-                        reply instanceof Written<K, V> written ? Optional.of(written.version()) : Optional.empty());
+        return calls.write(
+                writes,
+                reply -> reply instanceof Written<K, V> written ? Optional.of(written.version()) : Optional.empty());
     }
 
     /** Notifies the watcher of the map and its changes until the watcher stops. */
@@ -286,14 +314,20 @@ public final class ReplicatedMap<K, V> {
         actor.tell(new Watch<>(watcher));
     }
 
-    private CompletionStage<WriteReply<K, V>> call(final List<Write<K, V>> writes) {
-        final CompletableFuture<WriteReply<K, V>> reply = new CompletableFuture<>();
-        actor.tell(new CallWrite<>(List.copyOf(writes), reply::complete));
-        return reply.thenApply(written -> {
-            if (written instanceof NotDone<K, V> notDone) {
-                throw new NotDoneException(notDone.reason(), notDone.explanation());
-            }
-            return written;
-        });
+    /** Begins {@link #closeAsync}, and does not wait. */
+    @Override
+    public void close() {
+        calls.pending().refuse(MapCalls.CLOSED);
+        onClose.run();
+        actor.tell(new Close<>());
+    }
+
+    /**
+     * Closes the map on this node; its entries remain on the others, and on disk. New calls fail at once, and pending
+     * ones after a second at most. Completes when the replica has handed over, as on a leaving node, and has stopped.
+     */
+    public CompletionStage<Done> closeAsync() {
+        close();
+        return calls.pending().whenStopped();
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.calls.PendingCalls;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.ReplicatedMap.ReadAgain;
@@ -13,14 +14,15 @@ import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
+import io.totemic.replicated.Observation;
 import io.totemic.replicated.Patience;
-import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
-import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,10 +43,10 @@ final class SharedReads<K, V> {
 
     private final TimerScheduler<Command<K, V>> timers;
     private final Patience<Command<K, V>> patience;
-    private final ActorRef<ReplicatedStateMachine.Command<MapState, MapCommand, MapResult>> replica;
+    private final Repeater<MapState, MapCommand, MapResult, ?> replica;
     private final ActorRef<Command<K, V>> self;
     private final TreeMap<Long, Consumer<ReadReply<K, V>>> readers = new TreeMap<>();
-    private Answer<MapState> last = new TryAgain<>("the replica has not answered yet");
+
     private long lastNumber;
     private long askedUpTo;
     private int inFlight;
@@ -54,7 +56,7 @@ final class SharedReads<K, V> {
     SharedReads(
             final TimerScheduler<Command<K, V>> timers,
             final Duration patience,
-            final ActorRef<ReplicatedStateMachine.Command<MapState, MapCommand, MapResult>> replica,
+            final Repeater<MapState, MapCommand, MapResult, ?> replica,
             final ActorRef<Command<K, V>> self) {
         this.timers = timers;
         this.patience = new Patience<>(timers, patience, ReadDue::new, readers.navigableKeySet());
@@ -63,6 +65,10 @@ final class SharedReads<K, V> {
     }
 
     void add(final Consumer<ReadReply<K, V>> reader) {
+        if (readers.size() >= PendingCalls.CALLS_MAX) {
+            reader.accept(new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY));
+            return;
+        }
         readers.put(++lastNumber, reader);
         patience.onCall();
         askSoon();
@@ -83,8 +89,7 @@ final class SharedReads<K, V> {
             final long lastAsked = lastNumber;
             askedUpTo = lastAsked;
             inFlight++;
-            replica.tell(
-                    ReplicatedStateMachine.readOrdered(answer -> self.tell(new ReadAnswered<>(lastAsked, answer))));
+            replica.read(answer -> self.tell(new ReadAnswered<>(lastAsked, answer)));
         }
     }
 
@@ -99,7 +104,6 @@ final class SharedReads<K, V> {
         } else if (answer instanceof Refused<MapState>) {
             replyUpTo(lastAsked, Refusals.of(answer, role));
         } else {
-            last = answer;
             if (!isAskDue) {
                 isAskDue = true;
                 final int doubled = Math.min(failed++, DOUBLED_MAX);
@@ -116,12 +120,28 @@ final class SharedReads<K, V> {
     }
 
     /** Answers all clients when the map stops. */
-    void giveUp() {
-        readers.values().forEach(reader -> reader.accept(new NotDone<>(Reason.NOT_READY, "the map has stopped")));
+    void giveUp(final String reason) {
+        readers.values().forEach(reader -> reader.accept(new NotDone<>(Reason.NOT_READY, reason)));
         readers.clear();
     }
 
     void onDue(final Patience.Due due, final Role role) {
-        patience.onDue(due).forEach(number -> readers.remove(number).accept(Refusals.of(last, role)));
+        final List<Long> over = patience.onDue(due);
+        if (!over.isEmpty()) {
+            final NotDone<K, V> reply = Refusals.of(replica.obstacle(), role);
+            over.forEach(number -> readers.remove(number).accept(reply));
+        }
+    }
+
+    void onObserved(final Observation<MapState> observation) {
+        patience.inVain(observation.isLost());
+        if (failed > 0 && observation.view().isServing() && timers.isTimerActive("read again")) {
+            timers.cancel("read again");
+            ask();
+        }
+    }
+
+    boolean isIdle() {
+        return readers.isEmpty();
     }
 }

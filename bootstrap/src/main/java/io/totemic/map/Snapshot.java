@@ -40,9 +40,16 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
 
     /** The entry under this key. */
     public Optional<Entry<V>> get(final K key) {
-        return codec == null
-                ? Optional.empty()
-                : Optional.ofNullable(state.entries().get(codec.key(key))).map(codec::entry);
+        return codec == null ? Optional.empty() : find(codec.key(key));
+    }
+
+    Optional<Entry<V>> find(final EntryCodec.Key key) {
+        return key.in(state).map(codec::entry);
+    }
+
+    /** The same entries, no longer in force. */
+    Snapshot<K, V> suspended() {
+        return new Snapshot<>(state, place, Role.SUSPENDED, codec);
     }
 
     /** Calls the action with each entry, in the order of the encoded keys. */

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -134,6 +135,15 @@ final class Clients<S, R> {
         unconfirmed.forEach(step -> answer(step.request, new Unknown<>(), toReads));
         unconfirmed.clear();
         unconfirmedBytes = 0;
+    }
+
+    /** Answers all requests, because the replica has ended. */
+    void end(final String reason) {
+        new TreeMap<>(executing).values().forEach(client -> reply(client, new Unknown<>(reason)));
+        new TreeMap<>(reading).values().forEach(client -> reply(client, new ReplicatedStateMachine.Refused<>(reason)));
+        executing.clear();
+        reading.clear();
+        unconfirmed.clear();
     }
 
     /** Answers a request according to its kind, unless it is 0. */

@@ -24,8 +24,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * <p>The answer to a command that was repeated has the place of the repetition if the command had been executed before.
  * If the exact place matters, include it in the result.
  *
- * <p>Commands that are in flight at the same time may be executed in another order than they were given. A client that
- * needs an order must wait for each answer.
+ * <p>Commands are executed in the order in which they reach this actor, also if they are repeated. While 32 768 are
+ * pending, further ones are answered with {@code TryAgain}.
  */
 public final class ExactlyOnce {
 
@@ -57,16 +57,9 @@ public final class ExactlyOnce {
             final ReplicationSettings<S, C> settings,
             final PayloadCodec<R> results,
             final Duration patience) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new RepeatingActor<>(
-                context,
-                timers,
-                ReplicatedStateMachine.create(
-                        node,
-                        group,
-                        new RepeatableMachine<>(machine),
-                        settings.with(
-                                RepeatableMachine.commands(settings.commands()),
-                                RepeatableMachine.states(settings.states(), results))),
-                patience)));
+        final Repeater.Subject<S, C, R> subject =
+                new Repeater.Subject<>(node, group, machine, settings, results, Patience.checked(patience));
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, subject)));
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -24,12 +25,19 @@ public final class Patience<M> {
 
     private static final Duration SHARED_FOR = Duration.ofMillis(10);
 
+    /** Calls that wait in vain still get this long, because an operator's decision may be on its way. */
+    private static final Duration IN_VAIN_FOR = Duration.ofMillis(500);
+
+    /** Pekko's timers accept no more than 248 days. */
+    private static final Duration LONGEST = Duration.ofDays(200);
+
     /**
      * What the actor must pass to {@link #onDue}.
      *
      * @param number the patience of the calls up to this one is over; 0 at the end of a period
+     * @param isEarly whether that holds only if they wait in vain
      */
-    public record Due(long number) {}
+    public record Due(long number, boolean isEarly) {}
 
     private final TimerScheduler<M> timers;
     private final Duration patience;
@@ -37,6 +45,7 @@ public final class Patience<M> {
     private final NavigableSet<Long> open;
     private final ArrayDeque<Due> started = new ArrayDeque<>();
     private boolean isInPeriod;
+    private boolean isInVain;
 
     /** For the calls in {@code open}: a view of those without an answer, whose numbers count up from 1. */
     public Patience(
@@ -45,16 +54,36 @@ public final class Patience<M> {
             final Function<Due, M> message,
             final NavigableSet<Long> open) {
         this.timers = timers;
-        this.patience = patience;
+        this.patience = patience.compareTo(LONGEST) < 0 ? patience : LONGEST;
         this.message = message;
         this.open = open;
+    }
+
+    /**
+     * Returns the argument.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public static Duration checked(final Duration patience) {
+        if (Objects.requireNonNull(patience, "patience").isNegative()) {
+            throw new IllegalArgumentException("patience is " + patience + ", must not be negative");
+        }
+        return patience;
+    }
+
+    /** Whether waiting cannot help from now on. */
+    public void inVain(final boolean isNowInVain) {
+        isInVain = isNowInVain;
+        if (isInVain) {
+            onCall();
+        }
     }
 
     /** A call was added. */
     public void onCall() {
         if (!isInPeriod) {
             isInPeriod = true;
-            start(new Due(0), SHARED_FOR);
+            start(new Due(0, false), SHARED_FOR);
         }
     }
 
@@ -65,12 +94,15 @@ public final class Patience<M> {
         }
         if (due.number == 0) {
             isInPeriod = false;
+            if (isInVain && !open.isEmpty()) {
+                start(new Due(open.last(), true), IN_VAIN_FOR);
+            }
             if (!open.isEmpty() && (started.isEmpty() || started.getLast().number < open.last())) {
-                started.addLast(new Due(open.last()));
+                started.addLast(new Due(open.last(), false));
                 start(started.getLast(), patience);
             }
         }
-        return List.copyOf(open.headSet(due.number, true));
+        return due.isEarly && !isInVain ? List.of() : List.copyOf(open.headSet(due.number, true));
     }
 
     private void start(final Due due, final Duration after) {

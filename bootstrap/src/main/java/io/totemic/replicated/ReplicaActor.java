@@ -9,13 +9,18 @@ import io.totemic.ByteGroup;
 import io.totemic.LifeStore;
 import io.totemic.Replicas;
 import io.totemic.UnsendableMessageException;
+import io.totemic.calls.NodeUsers;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -26,14 +31,13 @@ import io.totemic.replicated.ReplicatedStateMachine.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
+import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
 import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
-import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
-import io.totemic.replicated.ReplicatedStateMachine.SubscriberEnded;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -43,6 +47,7 @@ import io.totemic.replicated.core.NewLife;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaSettings;
+import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.Version;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,7 +86,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final ReplicaReport report;
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private final Clients<S, R> clients;
-    private final List<ActorRef<View<S>>> subscribers = new ArrayList<>();
+    private final Audience<S, C, R> audience;
+    private final NodeUsers.User user;
+
+    /** A state that begins wherever there is quorum would begin in each quorate part. */
+    private final boolean needsPrimary;
+
     private final List<CompletableFuture<Done>> awaitingDeparture = new ArrayList<>();
 
     /** Null if this replica stores nothing. */
@@ -91,6 +101,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private byte[] snapshotTaken;
     private boolean hasChanged;
     private boolean isMember;
+    private Series series = new Series();
+    private Capabilities capabilities = Capabilities.NONE;
+
+    /** Why this replica will never serve again; empty if it may. */
+    private String ended = "";
 
     ReplicaActor(
             final ActorContext<Command<S, C, R>> context,
@@ -134,6 +149,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded.path());
         state = loaded == null ? machine.initialState() : loaded.state();
         clients = new Clients<>(state, core.version().isKnown() ? placeOf(core.version()) : Place.NONE);
+        needsPrimary = newLife == NewLife.WHEN_QUORATE;
+        audience = new Audience<>(context);
+        publish();
+        final ActorRef<Command<S, C, R>> self = context.getSelf();
+        user = replicas.users().onEnd(() -> self.tell(new NodeEnded<>()));
     }
 
     @Override
@@ -151,13 +171,43 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private Behavior<Command<S, C, R>> onEnd() {
         // The state machine may have failed at a later command of the same message.
+        clients.end("the replica has stopped");
         clients.sendReplies();
+        user.close();
         resources.close();
         completeDeparture();
         return this;
     }
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
+        try {
+            onClient(message);
+            if (ended.isEmpty()) {
+                onInput(message);
+                applyEffects();
+            } else if (message instanceof OfNode<S, C, R> ofNode) {
+                StartingReplica.onNode(ofNode.command());
+            }
+            return this;
+        } catch (final Throwable thrown) {
+            final String reason = "the state machine has failed: " + thrown;
+            resources.registration().fail(reason);
+            end(reason);
+            throw thrown;
+        }
+    }
+
+    private void end(final String reason) {
+        ended = reason;
+        resources.registration().status(false, reason);
+        // Results go first: who observes the end gives up all commands that are open.
+        clients.end(reason);
+        clients.sendReplies();
+        publish();
+        completeDeparture();
+    }
+
+    private void onClient(final Command<S, C, R> message) {
         if (message instanceof Execute<S, C, R> execute) {
             onExecute(execute.command(), execute.replyTo()::tell);
         } else if (message instanceof CallExecute<S, C, R> call) {
@@ -166,16 +216,25 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onRead(read.replyTo()::tell);
         } else if (message instanceof CallRead<S, C, R> call) {
             onRead(call.client());
-        } else if (message instanceof Gathered<S, C, R>) {
-            core.onGathered(effects);
+        } else if (message instanceof CallInOrder<S, C, R> call) {
+            series = call.series();
+            if (ended.isEmpty() && (series.isBroken() || core.standing() != Standing.SERVING)) {
+                series.add(call.client()).accept(new TryAgain<>());
+            } else {
+                onExecute(call.command(), series.add(call.client()));
+            }
         } else if (message instanceof ReadLocal<S, C, R> read) {
             read.replyTo().tell(view());
-        } else if (message instanceof Subscribe<S, C, R> subscribe) {
-            subscribers.add(subscribe.subscriber());
-            getContext().watchWith(subscribe.subscriber(), new SubscriberEnded<>(subscribe.subscriber()));
-            subscribe.subscriber().tell(view());
-        } else if (message instanceof SubscriberEnded<S, C, R> ended) {
-            subscribers.remove(ended.subscriber());
+        } else {
+            audience.on(message);
+        }
+    }
+
+    private void onInput(final Command<S, C, R> message) {
+        if (message instanceof Gathered<S, C, R>) {
+            core.onGathered(effects);
+        } else if (message instanceof NodeEnded<S, C, R>) {
+            end(NodeUsers.ENDED);
         } else if (message instanceof EventReceived<S, C, R> received) {
             onTold(received.event());
         } else if (message instanceof Sent<S, C, R> sent) {
@@ -195,8 +254,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof Joined<S, C, R> joined) {
             throw new IllegalStateException("joined group " + joined.group().name() + " twice");
         }
-        applyEffects();
-        return this;
+        if (series.hasUnanswered()) {
+            core.withdrawWaiting(effects);
+        }
     }
 
     private void onFileWritten(final StateLog.Written written, final Throwable failure) {
@@ -238,13 +298,17 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         awaitingDeparture.clear();
     }
 
-    private boolean areDisksBehind() {
-        return clients.unconfirmedBytes() > settings.waitingBytesMax();
+    /** Answers the client if no request can be taken now. */
+    private <T> boolean isRefused(final Consumer<Answer<T>> client) {
+        if (ended.isEmpty() && clients.unconfirmedBytes() <= settings.waitingBytesMax()) {
+            return false;
+        }
+        client.accept(ended.isEmpty() ? new TryAgain<>(Reasons.DISKS_BEHIND) : new Refused<>(ended));
+        return true;
     }
 
     private void onRead(final Consumer<Answer<S>> client) {
-        if (areDisksBehind()) {
-            client.accept(new TryAgain<>(Reasons.DISKS_BEHIND));
+        if (isRefused(client)) {
             return;
         }
         final long request = core.nextRequest();
@@ -254,15 +318,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private void onExecute(final C given, final Consumer<Answer<R>> client) {
-        if (areDisksBehind()) {
-            client.accept(new TryAgain<>(Reasons.DISKS_BEHIND));
+        if (isRefused(client)) {
             return;
         }
         final byte[] command;
         try {
             command = settings.commands().encode(given);
-        } catch (final UnsendableMessageException e) {
-            client.accept(new Refused<>(e.getMessage()));
+        } catch (final RuntimeException e) {
+            client.accept(new Refused<>(e instanceof UnsendableMessageException ? e.getMessage() : e.toString()));
             return;
         }
         if (command.length > settings.waitingBytesMax() / 2) {
@@ -295,11 +358,47 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             return;
         }
         if (event instanceof MemberEvent.ConfigurationChanged changed) {
-            core.onConfiguration(changed, effects);
+            if (!changed.members().contains(group.self())) {
+                end(
+                        resources.replicas().users().isLeaving()
+                                ? NodeUsers.ENDED
+                                : "the replica has been removed from its group");
+                return;
+            }
+            final boolean isFirst = core.ring() == null;
+            capabilities = changed.configuration().capabilities();
+            core.onConfiguration(needsPrimary ? quorateIfPrimary(changed) : changed, effects);
+            report.updateReadiness();
+            hasChanged |= isFirst;
         } else if (event instanceof MemberEvent.Delivered delivered) {
             core.onDelivered(delivered, effects);
         }
         group.consumed(event);
+    }
+
+    private MemberEvent.ConfigurationChanged quorateIfPrimary(final MemberEvent.ConfigurationChanged changed) {
+        final GroupConfiguration ring = changed.configuration();
+        final QuorumVerdict verdict = ring.verdict();
+        final boolean isSecondary =
+                verdict.isQuorate() && !resources.replicas().primaryRule().isPrimary(ring.nodes(), verdict);
+        report.onRing(isSecondary);
+        return isSecondary
+                ? new MemberEvent.ConfigurationChanged(
+                        changed.group(),
+                        ring.with(new QuorumVerdict(
+                                QuorumVerdict.State.NOT_QUORATE,
+                                verdict.expectedVotes(),
+                                verdict.totalVotes(),
+                                verdict.quorum())),
+                        changed.members(),
+                        changed.joined(),
+                        changed.left())
+                : changed;
+    }
+
+    private void publish() {
+        audience.publish(new Observation<>(
+                view(), core.shortage() != null && core.shortage().isLost(), ended, capabilities));
     }
 
     private void applyEffects() {
@@ -315,13 +414,18 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         }
         if (hasChanged) {
             hasChanged = false;
-            subscribers.forEach(subscriber -> subscriber.tell(view()));
+            publish();
         }
         clients.sendReplies();
     }
 
     private View<S> view() {
-        return new View<>(clients.state(), clients.place(), roleOf(core), core.ring(), group.self());
+        return new View<>(
+                clients.state(),
+                clients.place(),
+                ended.isEmpty() ? roleOf(core) : Role.SUSPENDED,
+                core.ring(),
+                group.self());
     }
 
     private static Role roleOf(final Replica core) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.Shortage;
 import io.totemic.replicated.core.Standing;
@@ -22,6 +23,7 @@ final class ReplicaReport {
     private final Reasons reasons;
     private final StartingReplica.Resources resources;
     private String diskTrouble = "";
+    private boolean isSecondary;
 
     ReplicaReport(
             final String group, final Replica core, final Reasons reasons, final StartingReplica.Resources resources) {
@@ -37,14 +39,23 @@ final class ReplicaReport {
         updateReadiness();
     }
 
-    private void updateReadiness() {
-        final String reason = diskTrouble.isEmpty() ? reasons.ofStanding(core) : diskTrouble;
+    /** Whether the ring is quorate, but not primary as this replica needs it. */
+    void onRing(final boolean isNowSecondary) {
+        isSecondary = isNowSecondary;
+    }
+
+    private String reason() {
+        return isSecondary && core.hasProvider() ? PrimaryRule.NOT_PRIMARY : reasons.ofStanding(core);
+    }
+
+    void updateReadiness() {
+        final String reason = diskTrouble.isEmpty() ? reason() : diskTrouble;
         resources.registration().status(reason.isEmpty(), reason);
     }
 
     void onStanding(final Standing standing) {
         updateReadiness();
-        final String reason = reasons.ofStanding(core);
+        final String reason = reason();
         switch (standing) {
             case SERVING -> REPLICA.info("{}: serving on ring {}", group, core.ring());
             case CATCHING_UP ->
@@ -86,8 +97,7 @@ final class ReplicaReport {
 
     /** The node waits for a hand-over, or gives it up. */
     void onSlowHandOver(final Duration limit, final boolean isOver) {
-        final String missing =
-                core.standing() == Standing.SERVING ? "too few of the others have its state" : reasons.ofStanding(core);
+        final String missing = core.standing() == Standing.SERVING ? "too few of the others have its state" : reason();
         if (isOver) {
             REPLICA.warn("{}: leaving without a hand-over after {} ms: {}", group, limit.toMillis(), missing);
         } else {

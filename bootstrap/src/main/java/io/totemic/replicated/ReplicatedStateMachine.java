@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.Replicas;
+import io.totemic.SerializedPayloads;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
 import io.totemic.annotation.InternalApi;
@@ -14,7 +15,9 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.storage.RecordFiles;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -60,7 +63,11 @@ public final class ReplicatedStateMachine {
     public sealed interface Command<S, C, R> {}
 
     /** Executes a command. Any {@link Answer} can be the reply; {@link Done} contains the result. */
-    public record Execute<S, C, R>(C command, ActorRef<Answer<R>> replyTo) implements Command<S, C, R> {}
+    public record Execute<S, C, R>(C command, ActorRef<Answer<R>> replyTo) implements Command<S, C, R> {
+        public Execute {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
 
     /**
      * Reads the state as it is after all commands that were executed at any replica before this request. Answered with
@@ -76,7 +83,8 @@ public final class ReplicatedStateMachine {
 
     /**
      * Sends the view of this replica to the subscriber, and again whenever its state or role has changed, until the
-     * subscriber stops. Changes that come together are reported as one.
+     * subscriber stops. Changes that come together are reported as one, and so are those for which a subscriber
+     * is too slow: at most 32 views wait in its mailbox.
      */
     public record Subscribe<S, C, R>(ActorRef<View<S>> subscriber) implements Command<S, C, R> {}
 
@@ -86,11 +94,15 @@ public final class ReplicatedStateMachine {
         return new CallExecute<>(command, client);
     }
 
-    /** The same for {@link ReadOrdered}. */
+    /** {@link Subscribe} with a function that misses no change. It runs on the replica and must only pass them on. */
     @InternalApi
-    public static <S, C, R> Command<S, C, R> readOrdered(final Consumer<Answer<S>> client) {
-        return new CallRead<>(client);
+    public static <S, C, R> Command<S, C, R> observe(final Consumer<Observation<S>> observer) {
+        return new Observe<>(observer);
     }
+
+    record Observe<S, C, R>(Consumer<Observation<S>> observer) implements Command<S, C, R> {}
+
+    record CallInOrder<S, C, R>(Series series, C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
 
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
 
@@ -119,15 +131,11 @@ public final class ReplicatedStateMachine {
 
     record HandOverDue<S, C, R>(boolean isOver) implements Command<S, C, R> {}
 
-    record Named<S, C, R>(Place name) implements Command<S, C, R> {}
+    record NodeEnded<S, C, R>() implements Command<S, C, R> {}
 
-    record Answered<S, C, R>(long number, Answer<R> answer) implements Command<S, C, R> {}
+    record Receipt<S, C, R>(ActorIdentity receipt) implements Command<S, C, R> {}
 
-    record Repeat<S, C, R>(long number) implements Command<S, C, R> {}
-
-    record PatienceDue<S, C, R>(Patience.Due due) implements Command<S, C, R> {}
-
-    record Viewed<S, C, R>(View<S> view) implements Command<S, C, R> {}
+    record ForRepeater<S, C, R>(Repeater.Signal<S, R> signal) implements Command<S, C, R> {}
 
     record SubscriberEnded<S, C, R>(ActorRef<View<S>> subscriber) implements Command<S, C, R> {}
 
@@ -173,16 +181,34 @@ public final class ReplicatedStateMachine {
     /**
      * The configuration changed while the command was in flight. Either no replica has executed it, or all replicas of
      * the part that continues have. The next state that this replica serves tells which. {@link ExactlyOnce} repeats
-     * such commands so that they are executed once.
+     * such commands so that they are executed once. Also the answer if the replica fails or ends meanwhile.
+     *
+     * @param reason explanation for people, such as what the state machine has thrown; two of these answers are equal
+     *     whatever their reasons are
      */
-    public record Unknown<T>() implements Answer<T> {}
+    public record Unknown<T>(String reason) implements Answer<T> {
+        /** Because of a change of the ring. */
+        public Unknown() {
+            this("the ring changed while the operation was in progress");
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof Unknown;
+        }
+
+        @Override
+        public int hashCode() {
+            return Unknown.class.hashCode();
+        }
+    }
 
     /** The command was not executed and will not be: there is no quorum on this node. */
     public record NotQuorate<T>() implements Answer<T> {}
 
     /**
-     * The command was not executed and never will be: it cannot be encoded, it is too long, or the cluster has no
-     * quorum provider.
+     * The command was not executed and never will be: it cannot be encoded, it is too long, the cluster has no
+     * quorum provider, or the node has ended.
      */
     public record Refused<T>(String reason) implements Answer<T> {}
 
@@ -212,8 +238,14 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
-        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withStash(
-                MESSAGES_BEFORE_JOINED_MAX,
-                early -> new StartingReplica<>(context, early, node, group, machine, settings).start())));
+        return WholeSteps.only(Behaviors.setup(
+                context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> new StartingReplica<>(
+                                context,
+                                early,
+                                node,
+                                group,
+                                machine,
+                                settings.with(settings.commands(), SerializedPayloads.tolerant(settings.states())))
+                        .start())));
     }
 }

@@ -174,7 +174,7 @@ final class StartingReplica<S, C, R> {
         return early.unstash(behavior(), early.size(), message -> message);
     }
 
-    private static void onNode(final Replicas.Command command) {
+    static void onNode(final Replicas.Command command) {
         if (command instanceof Replicas.Depart depart) {
             depart.gone().complete(Done.getInstance());
         } else if (command instanceof Replicas.Begin begin) {

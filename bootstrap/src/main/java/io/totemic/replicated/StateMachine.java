@@ -11,7 +11,10 @@ import java.util.SortedSet;
  * What is replicated: a state, and how commands change it. All replicas reach the same state, provided that it depends
  * on nothing else: no clock, no random numbers, no iteration order of a hash map, nothing specific to a node.
  *
- * <p>Called one call at a time. An exception stops the replica. When a durable replica starts, it applies the commands
+ * <p>Called one call at a time. An exception stops the replica: its clients are answered {@code Unknown} with the
+ * cause, and its node is not ready.
+ *
+ * <p>When a durable replica starts, it applies the commands
  * since its last snapshot again, so a new release must do the same with them as the one that stored them.
  *
  * @param <S> the state; must not be modified after it was returned, because other threads read it

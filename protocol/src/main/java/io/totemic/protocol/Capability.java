@@ -35,7 +35,13 @@ public enum Capability {
     NODELISTS(5),
 
     /** Replicas of a durable state report where their state comes from, and what is on their disks. */
-    DURABLE_STATE(6);
+    DURABLE_STATE(6),
+
+    /** Replicas apply no request that is delivered while they agree, so that its sender can keep an order. */
+    ORDERED_REQUESTS(10),
+
+    /** Maps store equal keys as equal bytes. */
+    CANONICAL_KEYS(11);
 
     private final int number;
 

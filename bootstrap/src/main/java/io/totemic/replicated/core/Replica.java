@@ -237,6 +237,23 @@ public final class Replica {
         onRequest(Entry.read(request), out);
     }
 
+    /**
+     * Unless this replica serves, refuses its requests that no replica has applied or will apply. If this is called
+     * after each input, no request is applied after an earlier one that has failed.
+     */
+    public void withdrawWaiting(final Effects<ReplicaEffect> out) {
+        if (standing != Standing.SERVING) {
+            if (phase == Phase.AGREEING && isOrdered()) {
+                outbox.putBack(held.drainKeeping(self));
+            }
+            outbox.drainWaiting(entry -> refuse(entry, ReplicaEffect.Refusal.RING_CHANGED, out));
+        }
+    }
+
+    private boolean isOrdered() {
+        return configuration.capabilities().has(Capability.ORDERED_REQUESTS);
+    }
+
     private void onRequest(final Entry entry, final Effects<ReplicaEffect> out) {
         if (configuration != null && !isTransitional && phase == Phase.IDLE) {
             refuse(entry, notQuorate(), out);
@@ -475,6 +492,10 @@ public final class Replica {
             return;
         }
         decidedAt = position;
+        if (isOrdered()) {
+            // Earlier requests of their senders may have been lost with the last round.
+            outbox.putBack(held.drainKeeping(self));
+        }
         if (agreement.isNewLife()) {
             out.add(new ReplicaEffect.BeginLife(agreement.shortage()));
         }

@@ -1,0 +1,183 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.Reply;
+import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.map.ReplicatedMap.Unmet;
+import io.totemic.map.ReplicatedMap.WriteReply;
+import io.totemic.map.ReplicatedMap.Written;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The calls of one {@link ReplicatedMap} on their way to its actor and back. Safe from any thread. */
+final class MapCalls<K, V> {
+    static final String STOPPED = "the map has stopped";
+    static final String CLOSED = "the map is closed";
+
+    private final ActorRef<ReplicatedMap.Command<K, V>> actor;
+    private final PendingCalls pending = new PendingCalls();
+    private volatile Snapshot<K, V> latest = Snapshot.nothing();
+
+    /** Null while only the actor knows it. */
+    private volatile EntryCodec<K, V> codec;
+
+    MapCalls(final ActorRef<ReplicatedMap.Command<K, V>> actor, final EntryCodec<K, V> codec) {
+        this.actor = actor;
+        this.codec = codec;
+    }
+
+    void onAttached(final EntryCodec<K, V> ofActor, final Executor callbacks) {
+        codec = ofActor;
+        pending.callBackOn(callbacks);
+    }
+
+    void show(final Snapshot<K, V> now) {
+        latest = now;
+    }
+
+    Snapshot<K, V> latest() {
+        return pending.isRefusing() ? latest.suspended() : latest;
+    }
+
+    PendingCalls pending() {
+        return pending;
+    }
+
+    Reply<Optional<Entry<V>>> get(final K key) {
+        return withKey(key, encoded -> read(map -> map.find(encoded.get())));
+    }
+
+    /** Makes a call with the key as it is now. */
+    private <T> Reply<T> withKey(final K key, final Function<Supplier<EntryCodec.Key>, Reply<T>> call) {
+        Objects.requireNonNull(key, "key");
+        if (codec == null) {
+            return call.apply(() -> codec.key(key));
+        }
+        final EntryCodec.Key encoded;
+        try {
+            encoded = codec.key(key);
+        } catch (final RuntimeException e) {
+            return refused(e);
+        }
+        return call.apply(() -> encoded);
+    }
+
+    <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
+        return pending.call(
+                0,
+                fallback(Reason.NOT_READY),
+                call -> actor.tell(new ReplicatedMap.CallRead<>(reply -> call.answer(() -> {
+                    if (reply instanceof NotDone<K, V> notDone) {
+                        throw failure(notDone);
+                    }
+                    return result.apply((Snapshot<K, V>) reply);
+                }))));
+    }
+
+    <T> Reply<T> write(final List<Write<K, V>> given, final Function<WriteReply<K, V>, T> result) {
+        final List<Write<K, V>> writes = List.copyOf(given);
+        return write(writes.stream().map(Write::key).toList(), known -> known.encode(writes), result);
+    }
+
+    private <T> Reply<T> write(
+            final List<K> keys,
+            final Function<EntryCodec<K, V>, EncodedWrites> encode,
+            final Function<WriteReply<K, V>, T> result) {
+        final EncodedWrites encoded;
+        try {
+            encoded = codec == null ? null : encode.apply(codec);
+        } catch (final RuntimeException e) {
+            return refused(e);
+        }
+        return pending.call(
+                encoded == null ? 0 : encoded.bytes(),
+                fallback(Reason.UNKNOWN),
+                call -> actor.tell(new ReplicatedMap.CallWrite<K, V>(
+                        keys,
+                        encoded == null ? encode : known -> encoded,
+                        call.reply(),
+                        reply -> call.answer(() -> result.apply(orThrow(reply.get()))))));
+    }
+
+    /** Reads, then writes on the condition that the entry is unchanged, until that holds or the caller gives up. */
+    Reply<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
+        Objects.requireNonNull(function, "function");
+        return withKey(key, encoded -> {
+            final Reply<Entry<V>> result = new Reply<>();
+            step(
+                    result,
+                    read(map -> map.find(encoded.get())),
+                    current -> replace(result, key, encoded.get(), function, current));
+            return result;
+        });
+    }
+
+    private void replace(
+            final Reply<Entry<V>> result,
+            final K key,
+            final EntryCodec.Key encoded,
+            final Function<Optional<V>, V> function,
+            final Optional<Entry<V>> current) {
+        final V value = function.apply(current.map(Entry::value));
+        final Write<K, V> put = Write.put(key, value);
+        final List<Write<K, V>> writes =
+                List.of(current.map(entry -> put.ifVersion(entry.version())).orElseGet(put::ifAbsent));
+        if (!result.isDone()) {
+            step(result, write(List.of(key), known -> known.encode(writes, same -> encoded), reply -> reply), reply -> {
+                if (reply instanceof Written<K, V> written) {
+                    result.deliver(new Entry<>(value, written.version()));
+                } else {
+                    replace(result, key, encoded, function, ((Unmet<K, V>) reply).current());
+                }
+            });
+        }
+    }
+
+    private static <T> void step(final Reply<?> result, final CompletionStage<T> call, final Consumer<T> next) {
+        result.onAbandoned(() -> call.toCompletableFuture().cancel(false));
+        call.thenAccept(next).exceptionally(failure -> {
+            result.fail(failure);
+            return null;
+        });
+    }
+
+    private WriteReply<K, V> orThrow(final WriteReply<K, V> reply) {
+        if (reply instanceof NotDone<K, V> notDone) {
+            throw failure(notDone);
+        }
+        return reply;
+    }
+
+    private static <T> Reply<T> refused(final RuntimeException ofCodec) {
+        final Reply<T> reply = new Reply<>();
+        reply.fail(failure(Refusals.of(ofCodec)));
+        return reply;
+    }
+
+    private static NotDoneException failure(final NotDone<?, ?> notDone) {
+        return new NotDoneException(notDone.reason(), notDone.explanation());
+    }
+
+    private static <T> PendingCalls.Fallback<T> fallback(final Reason ifInterrupted) {
+        return (cause, explanation) -> {
+            throw new NotDoneException(
+                    switch (cause) {
+                        case FULL -> Reason.NOT_READY;
+                        case ENDED -> Reason.REFUSED;
+                        case INTERRUPTED -> ifInterrupted;
+                    },
+                    explanation);
+        };
+    }
+}

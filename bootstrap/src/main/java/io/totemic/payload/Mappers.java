@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.payload;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import com.fasterxml.jackson.datatype.jsr310.ser.ZonedDateTimeSerializer;
+import io.totemic.annotation.InternalApi;
+import java.io.IOException;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The mappers of a codec. What they write is stored and compared, so it must never change. Source:
+ * {@code docs/decisions/0060-values-and-keys.md}.
+ *
+ * @param plain as Pekko is configured; maps may have keys that it has written
+ * @param values writes what that one loses, and reads what any of them has written
+ * @param keys like {@code values}, with sets and maps in one order
+ */
+@InternalApi
+public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys) {
+    /** Derives all from the plain one. */
+    public static Mappers of(final ObjectMapper plain) {
+        final ObjectMapper values = plain.copy()
+                .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .setDefaultTyping(SealedTypes.beside(plain))
+                .registerModule(new Faithful().addSerializer(ZonedDateTime.class, new WithZone()));
+        final ObjectMapper keys = values.copy();
+        keys.registerModule(new SimpleModule("totemic-keys").setSerializerModifier(new SortedContainers(keys)));
+        return new Mappers(plain, values, keys);
+    }
+
+    private static final class Faithful extends SimpleModule {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public void setupModule(final SetupContext context) {
+            super.setupModule(context);
+            context.addBeanSerializerModifier(new StateOnly());
+            context.addValueInstantiators(new BlankInstances());
+        }
+    }
+
+    /** Leaves out what methods such as {@code isEmpty()} compute, so that adding one changes no bytes. */
+    private static final class StateOnly extends BeanSerializerModifier {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public List<BeanPropertyWriter> changeProperties(
+                final SerializationConfig config, final BeanDescription bean, final List<BeanPropertyWriter> writers) {
+            final List<BeanPropertyWriter> kept = new ArrayList<>(writers);
+            // The reader of an abstract type may fill another class from its getters.
+            if (!bean.getType().isAbstract() && !Likeness.isOpaque(bean.getBeanClass())) {
+                for (final BeanPropertyDefinition property : bean.findProperties()) {
+                    if (!property.couldDeserialize() && !property.isExplicitlyIncluded()) {
+                        kept.removeIf(writer -> writer.getName().equals(property.getName()));
+                    }
+                }
+            }
+            return kept;
+        }
+    }
+
+    /** Names the zone even if it is an offset: the plain mapper writes all zones with that offset without a name. */
+    private static final class WithZone extends JsonSerializer<ZonedDateTime> implements ContextualSerializer {
+        @Override
+        public JsonSerializer<?> createContextual(final SerializerProvider provider, final BeanProperty property)
+                throws JsonMappingException {
+            return property == null || property.getAnnotation(JsonFormat.class) == null
+                    ? this
+                    : ZonedDateTimeSerializer.INSTANCE.createContextual(provider, property);
+        }
+
+        @Override
+        public void serialize(final ZonedDateTime time, final JsonGenerator out, final SerializerProvider provider)
+                throws IOException {
+            out.writeString(DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time) + "[" + time.getZone() + "]");
+        }
+    }
+}

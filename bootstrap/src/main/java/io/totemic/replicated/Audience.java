@@ -1,0 +1,52 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.calls.Receipts;
+import io.totemic.calls.Subscribers;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Observe;
+import io.totemic.replicated.ReplicatedStateMachine.Receipt;
+import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
+import io.totemic.replicated.ReplicatedStateMachine.SubscriberEnded;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** Those who follow the state of a replica: subscribers, and the actor that has spawned it. */
+final class Audience<S, C, R> {
+    private final ActorContext<Command<S, C, R>> context;
+    private final Receipts receipts;
+    private final Subscribers<View<S>, View<S>> subscribers;
+    private Consumer<Observation<S>> observer = observation -> {};
+    private Observation<S> latest;
+
+    Audience(final ActorContext<Command<S, C, R>> context) {
+        this.context = context;
+        receipts = new Receipts(context, Receipt::new);
+        subscribers = Subscribers.ofStates(receipts);
+    }
+
+    /** Handles the message if it concerns the audience. */
+    void on(final Command<S, C, R> message) {
+        if (message instanceof Subscribe<S, C, R> subscribe) {
+            context.watchWith(subscribe.subscriber(), new SubscriberEnded<>(subscribe.subscriber()));
+            subscribers.add(subscribe.subscriber());
+        } else if (message instanceof SubscriberEnded<S, C, R> ended) {
+            subscribers.remove(ended.subscriber());
+        } else if (message instanceof Receipt<S, C, R> receipt) {
+            receipts.on(receipt.receipt());
+        } else if (message instanceof Observe<S, C, R> observe) {
+            observer = observe.observer();
+            observer.accept(latest);
+        }
+    }
+
+    void publish(final Observation<S> observation) {
+        latest = observation;
+        observer.accept(observation);
+        subscribers.publish(observation.view());
+    }
+}

@@ -1,0 +1,19 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.Capabilities;
+
+/**
+ * What a replica tells the actor that has spawned it, of each change and before the answers that follow from it.
+ *
+ * @param isLost whether only an operator can make it serve
+ * @param ended why it will never serve again; empty if it may
+ * @param capabilities those of its ring
+ */
+@InternalApi
+public record Observation<S>(
+        ReplicatedStateMachine.View<S> view, boolean isLost, String ended, Capabilities capabilities) {}

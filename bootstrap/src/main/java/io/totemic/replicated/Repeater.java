@@ -1,0 +1,405 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.PayloadCodec;
+import io.totemic.Replicas;
+import io.totemic.SerializedPayloads;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.PendingCalls;
+import io.totemic.replicated.RepeatableMachine.Numbered;
+import io.totemic.replicated.RepeatableMachine.Remembered;
+import io.totemic.replicated.RepeatableMachine.Result;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
+import io.totemic.replicated.ReplicatedStateMachine.CallRead;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Done;
+import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
+import io.totemic.replicated.ReplicatedStateMachine.Observe;
+import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.ReplicatedStateMachine.Unknown;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * The pending commands of one node: has each of them executed once, in the order in which they were added. They go to
+ * the replica as a {@link Series}. When one fails, the others of that series are awaited, and the next series begins
+ * with the first command that is still open.
+ *
+ * <p>Part of an actor, which passes each signal back to {@link #on}, and stops when the replica does.
+ *
+ * @param <M> messages of that actor
+ */
+@InternalApi
+public final class Repeater<S, C, R, M> {
+    private static final Duration PAUSE = Duration.ofMillis(20);
+
+    /** Also bounds the answers that all replicas remember for this node. */
+    private static final int IN_FLIGHT_MAX = 4_096;
+
+    /** The numbers of two commands leave room for so many revisions of the first. */
+    private static final long REVISIONS_MAX = 1 << 16;
+
+    /** A command and its client. Called by the actor. */
+    public interface Request<S, C, R> {
+        /** The command to send now. */
+        C command(Observation<S> replica);
+
+        /** Called once. */
+        void answer(Answer<R> answer);
+
+        /** The size of the command, if that is known. */
+        default long bytes() {
+            return 0;
+        }
+
+        /** Whether the last command may turn out to need a revision, so that later ones must wait for it. */
+        default boolean isProvisional() {
+            return false;
+        }
+
+        /** Whether a provisional command with this result has changed nothing, and another one must replace it. */
+        default boolean needsRevision(final R result) {
+            return false;
+        }
+
+        /** For a command that is always the same. */
+        static <S, C, R> Request<S, C, R> of(final C command, final Consumer<Answer<R>> client) {
+            return new Request<>() {
+                @Override
+                public C command(final Observation<S> replica) {
+                    return command;
+                }
+
+                @Override
+                public void answer(final Answer<R> answer) {
+                    client.accept(answer);
+                }
+            };
+        }
+    }
+
+    /** What is replicated; see {@link ExactlyOnce#create}. */
+    public record Subject<S, C, R>(
+            TotemicNode node,
+            String group,
+            StateMachine<S, C, R> machine,
+            ReplicationSettings<S, C> settings,
+            PayloadCodec<R> results,
+            Duration patience) {}
+
+    /** What the repeater needs to be passed. */
+    public sealed interface Signal<S, R> {}
+
+    private record Named<S, R>(Answer<Result<R>> answer) implements Signal<S, R> {}
+
+    private record Answered<S, R>(Series series, long number, Answer<Result<R>> answer) implements Signal<S, R> {}
+
+    private record Observed<S, R>(Observation<Remembered<S, R>> observation) implements Signal<S, R> {}
+
+    private record Resume<S, R>() implements Signal<S, R> {}
+
+    private record PatienceDue<S, R>(Patience.Due due) implements Signal<S, R> {}
+
+    private final class Call {
+        private final Request<S, C, R> request;
+        private int revisions;
+        private boolean isInFlight;
+        private boolean mayBeExecuted;
+
+        private Call(final Request<S, C, R> request) {
+            this.request = request;
+        }
+    }
+
+    private final Subject<S, C, R> subject;
+    private final TimerScheduler<M> timers;
+    private final Function<Signal<S, R>, M> wrap;
+    private final Consumer<Signal<S, R>> toSelf;
+    private final Consumer<Observation<S>> observer;
+    private final ActorRef<Command<Remembered<S, R>, Numbered<C>, Result<R>>> replica;
+    private final Patience<M> patience;
+    private final TreeMap<Long, Call> calls = new TreeMap<>();
+    private Observation<S> latest;
+    private Place name = Place.NONE;
+    private boolean isNaming;
+    private String ended = "";
+    private long lastNumber;
+    private long bytes;
+    private Series series = new Series();
+    private long sentUpTo;
+    private int inFlight;
+    private boolean isSeriesOver;
+    private boolean hasProgressed;
+
+    /** Spawns the replica, and tells {@code observer} of its changes. */
+    public Repeater(
+            final ActorContext<M> context,
+            final TimerScheduler<M> timers,
+            final Function<Signal<S, R>, M> wrap,
+            final Subject<S, C, R> subject,
+            final Props props,
+            final Consumer<Observation<S>> observer) {
+        this.subject = subject;
+        this.timers = timers;
+        this.wrap = wrap;
+        this.observer = observer;
+        final ActorRef<M> self = context.getSelf();
+        toSelf = signal -> self.tell(wrap.apply(signal));
+        final ReplicationSettings<S, C> settings = subject.settings;
+        replica = context.spawn(
+                ReplicatedStateMachine.create(
+                        subject.node,
+                        subject.group,
+                        new RepeatableMachine<>(subject.machine),
+                        settings.with(
+                                RepeatableMachine.commands(settings.commands()),
+                                RepeatableMachine.states(
+                                        SerializedPayloads.tolerant(settings.states()),
+                                        SerializedPayloads.tolerant(subject.results)))),
+                "replica",
+                props);
+        context.watch(replica);
+        patience = new Patience<>(
+                timers, subject.patience, due -> wrap.apply(new PatienceDue<>(due)), calls.navigableKeySet());
+        replica.tell(new Observe<>(observation -> toSelf.accept(new Observed<>(observation))));
+        requestName();
+    }
+
+    /** Requests a name that no client has had before, not even one of this node before its restart. */
+    private void requestName() {
+        isNaming = true;
+        replica.tell(new CallExecute<>(
+                new Numbered<>(Place.NONE, 0, 0, false, null), answer -> toSelf.accept(new Named<>(answer))));
+    }
+
+    /** Adds a command, and returns its number. */
+    public long add(final Request<S, C, R> request) {
+        lastNumber++;
+        if (!ended.isEmpty()) {
+            request.answer(new Refused<>(ended));
+        } else if (calls.size() >= PendingCalls.CALLS_MAX || bytes >= PendingCalls.BYTES_MAX) {
+            request.answer(new TryAgain<>(PendingCalls.TOO_MANY));
+        } else {
+            calls.put(lastNumber, new Call(request));
+            bytes += request.bytes();
+            patience.onCall();
+            send();
+        }
+        return lastNumber;
+    }
+
+    /** This command is not sent any more. If it is in flight, it may still be executed. */
+    public void withdraw(final long number) {
+        if (calls.containsKey(number)) {
+            giveUp(number, new TryAgain<>("it was withdrawn"), new Unknown<>("it was withdrawn"));
+        }
+    }
+
+    /** Reads at a place in the order, without repetition. The client runs on the replica. */
+    public void read(final Consumer<Answer<S>> client) {
+        replica.tell(new CallRead<>(answer -> client.accept(
+                answer instanceof Done<Remembered<S, R>> done
+                        ? new Done<>(done.result().state(), done.place())
+                        : refusalOf(answer))));
+    }
+
+    /** Passes a command of the node on to the replica. */
+    public void tell(final Replicas.Command command) {
+        replica.tell(new OfNode<>(command));
+    }
+
+    /** Whether all commands are answered. */
+    public boolean isIdle() {
+        return calls.isEmpty();
+    }
+
+    /** Answers all commands, and refuses later ones. */
+    public void end(final String reason) {
+        ended = ended.isEmpty() ? reason : ended;
+        List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(ended), new Unknown<>(ended)));
+    }
+
+    /** Why nothing is executed now. */
+    public <T> Answer<T> obstacle() {
+        if (latest != null
+                && latest.view().role() == Role.SUSPENDED
+                && latest.view().ring() != null) {
+            return new NotQuorate<>();
+        }
+        return new TryAgain<>(subject.node
+                .replicas()
+                .reasonOf(subject.group)
+                .orElse("the ring or the disks have not kept up with the calls"));
+    }
+
+    /** Handles a signal. */
+    public void on(final Signal<S, R> signal) {
+        if (signal instanceof Answered<S, R> answered) {
+            // Otherwise it is from before a supervisor restarted the actor.
+            if (answered.series.equals(series)) {
+                onAnswer(answered.number, answered.answer);
+            }
+        } else if (signal instanceof Observed<S, R> observed) {
+            onObserved(observed.observation);
+        } else if (signal instanceof Named<S, R> named) {
+            onNamed(named.answer);
+        } else if (signal instanceof PatienceDue<S, R> due) {
+            onPatienceOver(patience.onDue(due.due));
+        } else {
+            resume();
+        }
+        send();
+    }
+
+    private void onPatienceOver(final List<Long> numbers) {
+        if (!numbers.isEmpty()) {
+            final Answer<R> obstacle = obstacle();
+            final Answer<R> unknown =
+                    new Unknown<>("it was sent, but not confirmed within " + subject.patience.toMillis() + " ms");
+            numbers.forEach(number -> giveUp(number, obstacle, unknown));
+        }
+    }
+
+    private void onObserved(final Observation<Remembered<S, R>> observation) {
+        final View<Remembered<S, R>> view = observation.view();
+        latest = new Observation<>(
+                new View<>(view.state().state(), view.place(), view.role(), view.ring(), view.self()),
+                observation.isLost(),
+                observation.ended(),
+                observation.capabilities());
+        patience.inVain(latest.isLost());
+        if (!latest.ended().isEmpty()) {
+            end(latest.ended());
+        }
+        observer.accept(latest);
+        resume();
+    }
+
+    private void onNamed(final Answer<Result<R>> answer) {
+        isNaming = false;
+        if (answer instanceof Done<Result<R>> done) {
+            name = name.equals(Place.NONE) ? done.result().client() : name;
+        } else if (answer instanceof Refused<Result<R>> refused) {
+            end(refused.reason());
+        } else {
+            resumeLater();
+        }
+    }
+
+    private void resumeLater() {
+        timers.startSingleTimer(Resume.class, wrap.apply(new Resume<>()), PAUSE);
+    }
+
+    private void resume() {
+        if (name.equals(Place.NONE) && !isNaming && isServing()) {
+            requestName();
+        }
+        if (isSeriesOver && inFlight == 0) {
+            series = new Series();
+            sentUpTo = 0;
+            isSeriesOver = false;
+            hasProgressed = false;
+        }
+    }
+
+    private boolean isServing() {
+        return latest != null && latest.view().isServing();
+    }
+
+    private void send() {
+        while (!isSeriesOver && inFlight < IN_FLIGHT_MAX && isServing() && !name.equals(Place.NONE)) {
+            final Map.Entry<Long, Call> next = calls.higherEntry(sentUpTo);
+            if (next == null) {
+                return;
+            }
+            final long number = next.getKey();
+            final Call call = next.getValue();
+            final Series current = series;
+            sentUpTo = number;
+            inFlight++;
+            call.isInFlight = true;
+            replica.tell(new CallInOrder<>(
+                    current,
+                    new Numbered<>(
+                            name,
+                            number * REVISIONS_MAX + call.revisions,
+                            calls.firstKey() * REVISIONS_MAX,
+                            call.mayBeExecuted,
+                            call.request.command(latest)),
+                    answer -> toSelf.accept(new Answered<>(current, number, answer))));
+            isSeriesOver = call.request.isProvisional();
+        }
+    }
+
+    private void onAnswer(final long number, final Answer<Result<R>> answer) {
+        inFlight--;
+        isSeriesOver |= !Series.isFinal(answer);
+        hasProgressed |= Series.isFinal(answer);
+        final Call call = calls.get(number);
+        if (call != null) {
+            call.isInFlight = false;
+            call.mayBeExecuted |= answer instanceof Unknown<?>;
+            if (answer instanceof Done<Result<R>> done) {
+                onDone(number, call, done);
+            } else if (answer instanceof Refused<?> refused) {
+                giveUp(number, refusalOf(answer), new Unknown<>(refused.reason()));
+            }
+        }
+        if (hasProgressed) {
+            resume();
+        } else if (inFlight == 0) {
+            resumeLater();
+        }
+    }
+
+    private void onDone(final long number, final Call call, final Done<Result<R>> done) {
+        if (!done.result().isKnown()) {
+            finish(number, new Unknown<>());
+        } else if (!call.request.isProvisional()
+                || !call.request.needsRevision(done.result().answer())) {
+            finish(number, new Done<>(done.result().answer(), done.place()));
+        } else if (++call.revisions < REVISIONS_MAX) {
+            call.mayBeExecuted = false;
+        } else {
+            finish(number, new TryAgain<>("others keep changing what it depends on"));
+        }
+    }
+
+    private void giveUp(final long number, final Answer<R> ifNotExecuted, final Answer<R> otherwise) {
+        final Call call = calls.get(number);
+        finish(number, call.mayBeExecuted || call.isInFlight ? otherwise : ifNotExecuted);
+    }
+
+    private void finish(final long number, final Answer<R> answer) {
+        final Request<S, C, R> request = calls.remove(number).request;
+        bytes -= request.bytes();
+        request.answer(answer);
+    }
+
+    private static <T> Answer<T> refusalOf(final Answer<?> answer) {
+        if (answer instanceof TryAgain<?> again) {
+            return new TryAgain<>(again.reason());
+        }
+        if (answer instanceof Refused<?> refused) {
+            return new Refused<>(refused.reason());
+        }
+        return answer instanceof Unknown<?> unknown ? new Unknown<>(unknown.reason()) : new NotQuorate<>();
+    }
+}
