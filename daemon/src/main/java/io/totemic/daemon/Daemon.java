@@ -40,6 +40,7 @@ public final class Daemon implements Runnable {
             "cpgtool",
             "notifyd",
             "blackbox",
+            "doctor",
             "demo",
             "demo-node",
             "simulate",
@@ -78,6 +79,7 @@ public final class Daemon implements Runnable {
             case "cpgtool" -> new ToolCommand.Cpgtool();
             case "notifyd" -> new NotifydCommand();
             case "blackbox" -> new BlackboxCommand();
+            case "doctor" -> new DoctorCommand();
             case "demo" -> new DemoCommand();
             case "demo-node" -> new DemoNodeCommand();
             case "simulate" -> new SimulateCommand();

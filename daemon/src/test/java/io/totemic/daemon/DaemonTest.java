@@ -34,6 +34,7 @@ class DaemonTest {
                         "cpgtool",
                         "notifyd",
                         "blackbox",
+                        "doctor",
                         "demo",
                         "demo-node",
                         "simulate",

@@ -1,0 +1,95 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DoctorCommandTest {
+    private final StringWriter said = new StringWriter();
+    private final Diagnosis diagnosis = new Diagnosis(new PrintWriter(said));
+
+    @TempDir
+    private Path root;
+
+    private Path write(final String name, final String text) throws IOException {
+        Files.createDirectories(root.resolve(name).getParent());
+        return Files.writeString(root.resolve(name), text);
+    }
+
+    private Path config(final String totem, final int port) throws IOException {
+        return write(
+                "corosync.conf",
+                "totem {\nversion: 2\n" + totem + "\ninterface {\nmcastport: " + port + "\n}\n}\n"
+                        + "system {\nstate_dir: " + root.resolve("state") + "\n}\n"
+                        + "nodelist {\nnode {\nnodeid: 1\nring0_addr: 127.0.0.1\nring1_addr: 127.0.1.1\n}\n}\n");
+    }
+
+    @Test
+    void shouldAcceptAGoodNodeAndChangeNothing() throws IOException {
+        new NodeExamination(diagnosis, config("secauth: off", LoneNode.freeUdpPort()), new HostProcesses(root))
+                .examine(null);
+
+        assertThat(diagnosis.conclude()).as("%s", said).isZero();
+        assertThat(said.toString()).containsPattern("WARNING +file .*ring1_addr.*\n +remedy: bond");
+        assertThat(root.resolve("state")).doesNotExist();
+    }
+
+    @Test
+    void shouldNameAllObstaclesAtOnce() throws IOException {
+        write("state", "");
+        try (DatagramSocket udp = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+                ServerSocket tcp = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            final Path file = config("keyfile: " + root.resolve("absent"), udp.getLocalPort());
+
+            assertThat(Daemon.commandLine("doctor")
+                            .setOut(new PrintWriter(said))
+                            .execute("doctor", "-c", file.toString(), "--http", "127.0.0.1:" + tcp.getLocalPort()))
+                    .isOne();
+        }
+        for (final String finding : List.of(
+                "key .*does not exist",
+                "ports .*UDP.*used by java",
+                "ports .*TCP.*used by java",
+                "state .*not a directory")) {
+            assertThat(said.toString()).containsPattern("OBSTACLE +" + finding + ".*\n +remedy: ");
+        }
+    }
+
+    @Test
+    void shouldNameTheLineOfAMistake() throws IOException {
+        new NodeExamination(diagnosis, config("token: soon", 5405), new HostProcesses(root)).examine(null);
+
+        assertThat(said.toString()).containsPattern("OBSTACLE +file .*:3: totem.token");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.1.24, OBSTACLE", "2.0.3-5.el8, OBSTACLE", "2.0.4, ok", "3.0.0, ok", "unknown, WARNING"})
+    void shouldFindWhatDoesNotBearTheSwitch(final String version, final String verdict) throws Exception {
+        write("proc/7/comm", "sbd\n");
+        write("sys/kernel/dlm/lvm_global/id", "1\n");
+        Files.setPosixFilePermissions(
+                write("usr/sbin/pacemakerd", "#!/bin/sh\necho Pacemaker " + version),
+                PosixFilePermissions.fromString("rwx------"));
+
+        new HostExamination(diagnosis, root).examineNeighbours();
+
+        assertThat(said.toString()).contains("OBSTACLE  sbd", "OBSTACLE  dlm").containsPattern(verdict + " +pacemaker");
+    }
+}
