@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 final class ZeroCopyBuffers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
     private static final Pattern NAME = Pattern.compile("/(dev/shm|var/run|run)/corosync_zerocopy-[A-Za-z0-9]{6}");
-    private static final int BUFFERS_MAX = 1024;
+    private static final int BUFFERS_MAX = 4096;
     private static final int HANDLE_OFFSET = 8;
     private static final int LENGTH_OFFSET = 48;
     private static final int MESSAGE_OFFSET = 56;
