@@ -10,7 +10,7 @@
   <artifactId>totemic-packaging</artifactId>
   <packaging>pom</packaging>
   <name>Totemic packages</name>
-  <description>The daemon and its tools as a Debian package and as a tar archive.</description>
+  <description>The daemon and its tools as a Debian package, an RPM and a tar archive.</description>
   <url/>
 
   <properties>
@@ -189,6 +189,7 @@
                   <paths>
                     <path>etc/corosync/uidgid.d</path>
                     <path>var/cache/totemic</path>
+                    <path>var/lib/corosync</path>
                     <path>var/lib/totemic</path>
                     <path>var/log/corosync</path>
                   </paths>
@@ -211,6 +212,141 @@
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <descriptors><descriptor>${project.basedir}/src/main/tar.xml</descriptor></descriptors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>de.dentrassi.maven</groupId>
+        <artifactId>rpm</artifactId>
+        <executions>
+          <execution>
+            <id>rpm</id>
+            <phase>package</phase>
+            <goals><goal>rpm</goal></goals>
+            <configuration>
+              <packageName>totemic</packageName>
+              <snapshotBuildId>SNAPSHOT</snapshotBuildId>
+              <summary>Cluster engine in the place of corosync</summary>
+              <description>The daemon and the tools of Totemic, under the names that they have in Corosync.</description>
+              <license>Apache-2.0</license>
+              <group>System Environment/Daemons</group>
+              <attach>false</attach>
+              <evalHostname>false</evalHostname>
+              <skipSigning>true</skipSigning>
+              <requires>
+                <require><name>(java-17-headless or java-21-headless or java-25-headless)</name></require>
+                <require><name>bash</name></require>
+                <require><name>coreutils</name></require>
+                <require><name>grep</name></require>
+                <require><name>sed</name></require>
+                <require><name>/usr/bin/perl</name></require>
+                <require><name>perl(Cwd)</name></require>
+                <require><name>perl(File::Basename)</name></require>
+                <require><name>perl(Socket)</name></require>
+              </requires>
+              <provides>
+                <provide>corosync = 3.1.7</provide>
+              </provides>
+              <conflicts>
+                <conflict><name>corosync</name></conflict>
+              </conflicts>
+              <beforeInstallation><file>${project.basedir}/src/main/rpm/pre</file></beforeInstallation>
+              <afterTransaction><file>${project.basedir}/src/main/rpm/posttrans</file></afterTransaction>
+              <beforeRemoval><file>${project.basedir}/src/main/rpm/preun</file></beforeRemoval>
+              <afterRemoval><file>${project.basedir}/src/main/rpm/postun</file></afterRemoval>
+              <entries>
+                <entry><name>/usr/share/totemic</name><directory>true</directory></entry>
+                <entry><name>/usr/share/totemic/lib</name><directory>true</directory></entry>
+                <entry><name>/usr/share/totemic/sbin</name><directory>true</directory></entry>
+                <entry><name>/usr/share/doc/totemic</name><directory>true</directory></entry>
+                <entry><name>/etc/corosync</name><directory>true</directory></entry>
+                <entry><name>/etc/corosync/uidgid.d</name><directory>true</directory></entry>
+                <entry><name>/var/cache/totemic</name><directory>true</directory></entry>
+                <entry><name>/var/lib/corosync</name><directory>true</directory></entry>
+                <entry><name>/var/lib/totemic</name><directory>true</directory></entry>
+                <entry><name>/var/log/cluster</name><directory>true</directory></entry>
+                <entry>
+                  <name>/usr/share/totemic/lib</name>
+                  <collect><from>${project.basedir}/../daemon/target/lib</from></collect>
+                </entry>
+                <entry>
+                  <name>/usr/share/totemic/totemic.jar</name>
+                  <file>${project.basedir}/../daemon/target/totemic.jar</file>
+                </entry>
+                <entry>
+                  <name>/usr/share/totemic/totemic</name>
+                  <file>${project.basedir}/../totemic</file>
+                  <mode>0755</mode>
+                </entry>
+                <entry>
+                  <name>/usr/share/totemic/sbin</name>
+                  <collect><from>${project.basedir}/src/main/scripts</from></collect>
+                  <mode>0755</mode>
+                </entry>
+                <entry><name>/usr/bin/totemic</name><linkTo>../share/totemic/totemic</linkTo></entry>
+                <entry><name>/usr/bin/corosync-blackbox</name><linkTo>../share/totemic/totemic</linkTo></entry>
+                <entry><name>/usr/sbin/corosync-keygen</name><linkTo>../share/totemic/totemic</linkTo></entry>
+                <entry><name>/usr/sbin/corosync-notifyd</name><linkTo>../share/totemic/totemic</linkTo></entry>
+                <entry><name>/usr/sbin/corosync</name><linkTo>../share/totemic/sbin/corosync</linkTo></entry>
+                <entry>
+                  <name>/usr/sbin/corosync-cfgtool</name>
+                  <linkTo>../share/totemic/sbin/corosync-tool</linkTo>
+                </entry>
+                <entry>
+                  <name>/usr/sbin/corosync-cmapctl</name>
+                  <linkTo>../share/totemic/sbin/corosync-tool</linkTo>
+                </entry>
+                <entry>
+                  <name>/usr/sbin/corosync-cpgtool</name>
+                  <linkTo>../share/totemic/sbin/corosync-tool</linkTo>
+                </entry>
+                <entry>
+                  <name>/usr/sbin/corosync-quorumtool</name>
+                  <linkTo>../share/totemic/sbin/corosync-tool</linkTo>
+                </entry>
+                <entry>
+                  <name>/usr/lib/systemd/system</name>
+                  <collect>
+                    <from>${project.basedir}/src/main/etc</from>
+                    <includes><include>*.service</include></includes>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/usr/share/man/man5</name>
+                  <collect>
+                    <from>${project.basedir}/src/main/man</from>
+                    <includes><include>*.5</include></includes>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/usr/share/man/man8</name>
+                  <collect>
+                    <from>${project.basedir}/src/main/man</from>
+                    <includes><include>*.8</include></includes>
+                  </collect>
+                </entry>
+                <entry>
+                  <name>/etc/sysconfig/corosync</name>
+                  <file>${project.basedir}/src/main/etc/default</file>
+                  <configuration>true</configuration><noreplace>true</noreplace>
+                </entry>
+                <entry>
+                  <name>/etc/sysconfig/corosync-notifyd</name>
+                  <file>${project.basedir}/src/main/etc/default-notifyd</file>
+                  <configuration>true</configuration><noreplace>true</noreplace>
+                </entry>
+                <entry>
+                  <name>/etc/logrotate.d/corosync</name>
+                  <file>${project.basedir}/src/main/rpm/logrotate</file>
+                  <configuration>true</configuration><noreplace>true</noreplace>
+                </entry>
+                <entry>
+                  <name>/usr/share/doc/totemic/LICENSE</name>
+                  <file>${project.basedir}/../LICENSE</file>
+                  <license>true</license>
+                </entry>
+              </entries>
             </configuration>
           </execution>
         </executions>
