@@ -39,6 +39,9 @@ public final class Patience<M> {
      */
     public record Due(long number, boolean isEarly) {}
 
+    /** An actor may have several of these objects. */
+    private record Key(Patience<?> owner, Due due) {}
+
     private final TimerScheduler<M> timers;
     private final Duration patience;
     private final Function<Due, M> message;
@@ -90,7 +93,7 @@ public final class Patience<M> {
     /** Returns the calls whose patience is over. */
     public List<Long> onDue(final Due due) {
         while (!started.isEmpty() && open.floor(started.getFirst().number) == null) {
-            timers.cancel(started.removeFirst());
+            timers.cancel(new Key(this, started.removeFirst()));
         }
         if (due.number == 0) {
             isInPeriod = false;
@@ -106,6 +109,6 @@ public final class Patience<M> {
     }
 
     private void start(final Due due, final Duration after) {
-        timers.startSingleTimer(due, message.apply(due), after);
+        timers.startSingleTimer(new Key(this, due), message.apply(due), after);
     }
 }
