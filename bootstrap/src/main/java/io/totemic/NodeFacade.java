@@ -5,6 +5,7 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.core.CpgCounters;
@@ -26,8 +27,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContext;
 
 /**
  * Sends requests to the protocol actors of one node, wherever they run. Only this class knows which actor answers what.
@@ -280,10 +284,17 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     public synchronized CompletionStage<Done> leave() {
-        if (protocolActors.isCompletedExceptionally() || terminated.isDone()) {
+        if (protocolActors.isCompletedExceptionally()
+                || terminated.isDone()
+                || replicas.users().hasEnded()) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         if (leaving == null) {
+            final ActorSystem<?> system = application.system();
+            // On the thread of the scheduler: what keeps the users from stopping may block their dispatcher too.
+            system.scheduler()
+                    .scheduleOnce(
+                            NodeUsers.waitedFor(system), replicas.users()::giveUp, ExecutionContext.parasitic$.MODULE$);
             leaving = replicas.handOver()
                     .thenCompose(gone -> protocolActors)
                     .thenCompose(this::stop)
@@ -299,6 +310,11 @@ public final class NodeFacade implements TotemicNode {
 
     private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {
         final CompletableFuture<Done> left = requests.doneAtEnd();
+        if (replicas.users().isLeftInUse()) {
+            LoggerFactory.getLogger("totemic.LOCK")
+                    .warn("A lock is still held, or a singleton or leader has not stopped: the node ends without"
+                            + " notice, and the others take over when its process has ended or after their timeouts");
+        }
         // After a LEAVE the others would take over at once.
         started.guardian()
                 .tell(replicas.users().isLeftInUse() ? new NodeGuardian.Abandon(left) : new NodeGuardian.Leave(left));

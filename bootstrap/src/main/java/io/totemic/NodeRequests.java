@@ -47,7 +47,7 @@ final class NodeRequests {
                 started,
                 application.spawn(
                         Behaviors.receiveMessage(message -> {
-                            answer.complete(message);
+                            callBack(() -> answer.complete(message));
                             return Behaviors.stopped();
                         }),
                         name)));

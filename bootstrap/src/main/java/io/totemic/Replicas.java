@@ -17,7 +17,6 @@ import io.totemic.storage.RecordFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +109,7 @@ public final class Replicas {
     }
 
     private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
-    private final Set<ActorRef<Command>> singletons = ConcurrentHashMap.newKeySet();
+
     private final List<String> expected = new CopyOnWriteArrayList<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final NodeUsers users = new NodeUsers();
@@ -205,35 +204,11 @@ public final class Replicas {
      */
     @InternalApi
     public CompletionStage<Done> handOver() {
-        return depart(singletons)
-                .thenCompose(done -> users.leave())
+        return users.leave()
                 .thenCompose(done -> CompletableFuture.allOf(registrations.values().stream()
                         .map(Registration::depart)
                         .toArray(CompletableFuture<?>[]::new)))
                 .thenApply(done -> Done.getInstance());
-    }
-
-    private static CompletionStage<Done> depart(final Collection<ActorRef<Command>> all) {
-        final List<CompletableFuture<Done>> departures = new ArrayList<>();
-        for (final ActorRef<Command> each : all) {
-            final CompletableFuture<Done> gone = new CompletableFuture<>();
-            departures.add(gone);
-            each.tell(new Depart(gone));
-        }
-        return CompletableFuture.allOf(departures.toArray(CompletableFuture[]::new))
-                .thenApply(done -> Done.getInstance());
-    }
-
-    /** Registers an actor that runs something on one node only. It receives {@link Depart} before the replicas do. */
-    @InternalApi
-    public void registerSingleton(final ActorRef<Command> singleton) {
-        singletons.add(singleton);
-    }
-
-    /** Removes such an actor, which has ended. */
-    @InternalApi
-    public void unregisterSingleton(final ActorRef<Command> singleton) {
-        singletons.remove(singleton);
     }
 
     /**

@@ -172,7 +172,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         this.terminated = terminated;
         isGiven = given != null;
         startedAs = new AtomicReference<>(given);
-        callbacks = system.executionContext();
+        callbacks = Callbacks.of(system);
         node = new NodeFacade(this::self, protocolActors, terminated, this, replicas);
         if (!isGiven) {
             // Requests wait for a start that may never come.
@@ -303,7 +303,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     /** On another thread, because all that was opened before the start waits for the same future. */
     private CompletionStage<Done> whenStarted() {
         return protocolActors
-                .whenCompleteAsync((started, failure) -> {}, Callbacks.of(system))
+                .whenCompleteAsync((started, failure) -> {}, callbacks)
                 .thenApply(started -> Done.getInstance());
     }
 

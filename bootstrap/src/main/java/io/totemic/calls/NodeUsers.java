@@ -5,17 +5,28 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** What must hear that its node is about to leave, or has ended. Safe from any thread. */
 @InternalApi
 public final class NodeUsers {
     /** What calls are told after the end. */
     public static final String ENDED = "the node has left the cluster or has ended";
+
+    private static final Duration WAITED_AT_LEAST = Duration.ofSeconds(2);
+
+    /** How long a node that leaves waits for its users. */
+    public static Duration waitedFor(final ActorSystem<?> system) {
+        return Collections.max(
+                List.of(WAITED_AT_LEAST, system.settings().config().getDuration("totemic.replicas.hand-over")));
+    }
 
     /** One user. Its actions run on any thread, and must only pass the news on. */
     public final class User implements AutoCloseable {
@@ -28,9 +39,9 @@ public final class NodeUsers {
             this.onEnded = onEnded;
         }
 
-        /** The node need not wait any longer. Unless {@code hasStopped}, something exclusive may still be in use. */
-        public void letGo(final boolean hasStopped) {
-            isIdle.complete(hasStopped);
+        /** The node need not wait any longer: nothing exclusive is in use, or will be. */
+        public void letGo() {
+            isIdle.complete(true);
         }
 
         @Override
@@ -38,7 +49,7 @@ public final class NodeUsers {
             synchronized (NodeUsers.this) {
                 users.remove(this);
             }
-            letGo(true);
+            letGo();
         }
     }
 
@@ -50,7 +61,7 @@ public final class NodeUsers {
     /** Adds a user for which a leaving node does not wait. */
     public User onEnd(final Runnable onEnded) {
         final User user = add(() -> {}, onEnded);
-        user.letGo(true);
+        user.letGo();
         return user;
     }
 
@@ -78,6 +89,15 @@ public final class NodeUsers {
                 .thenRun(() -> isLeftInUse = !all.stream().allMatch(user -> user.isIdle.join()));
     }
 
+    /** The node waits no longer for those that have not let it go. */
+    public void giveUp() {
+        final List<User> all;
+        synchronized (this) {
+            all = List.copyOf(users);
+        }
+        all.forEach(user -> user.isIdle.complete(false));
+    }
+
     /** Whether the node leaves although something exclusive may still be in use. */
     public boolean isLeftInUse() {
         return isLeftInUse;
@@ -102,6 +122,6 @@ public final class NodeUsers {
             users.clear();
         }
         all.forEach(user -> user.onEnded.run());
-        all.forEach(user -> user.letGo(true));
+        all.forEach(user -> user.letGo());
     }
 }

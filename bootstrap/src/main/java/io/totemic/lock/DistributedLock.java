@@ -5,15 +5,18 @@
 package io.totemic.lock;
 
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.lock.core.LockState;
 import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A lock of the cluster, which one of the actors that request it holds, on whatever node. Spawn one under the same name
@@ -42,6 +45,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *       notified, which is as soon as its node has read what arrived meanwhile. Only tokens protect against that.
  * </ul>
  *
+ * <p>Quorum means a primary ring here: one with a majority of the nodelist's votes. With {@code totemic { fencing:
+ * external }} any quorate ring grants, also each half under {@code two_node}. Then only that fencing keeps holders
+ * apart, and tokens need not grow.
+ *
+ * <p>A node that leaves suspends its holders, and waits until they have handled that message.
+ *
  * <p>Like all actors, safe from any thread.
  */
 public final class DistributedLock {
@@ -58,7 +67,11 @@ public final class DistributedLock {
      * Requests the lock. The owner is notified of everything that happens to its request, until it receives
      * {@link Lost} or {@link Released}, or stops.
      */
-    public record Acquire(ActorRef<Event> owner) implements Command {}
+    public record Acquire(ActorRef<Event> owner) implements Command {
+        public Acquire {
+            Objects.requireNonNull(owner, "owner");
+        }
+    }
 
     /** Releases the lock, or withdraws the request if it still waits. The owner must not use the lock from here on. */
     public record Release(ActorRef<Event> owner) implements Command {}
@@ -71,7 +84,19 @@ public final class DistributedLock {
 
     record ClientEnded(ActorRef<?> client) implements Command {}
 
-    record Viewed(View<LockState> view) implements Command {}
+    record Viewed(Observation<LockState> observation) implements Command {}
+
+    record Leaving() implements Command {}
+
+    record Receipt(ActorIdentity receipt) implements Command {}
+
+    record StopAfter(Optional<ActorRef<?>> user) implements Command {}
+
+    /** Stops the lock of this node, but not before this actor has stopped. */
+    @InternalApi
+    public static Command stopAfter(final Optional<ActorRef<?>> user) {
+        return new StopAfter(user);
+    }
 
     record Watched(RingWatch.Signal signal) implements Command {}
 
@@ -106,7 +131,7 @@ public final class DistributedLock {
      */
     public record Suspended() implements Event {}
 
-    /** The lock has passed to others, and the owner no longer waits for it. */
+    /** The lock has passed to others, or its node has ended. The owner no longer waits for it. */
     public record Lost() implements Event {}
 
     /** The owner has released the lock, and the cluster has taken note of it. */
@@ -114,10 +139,7 @@ public final class DistributedLock {
 
     /** The lock of a node, with the hand-over delay that follows from the node's settings. */
     public static Behavior<Command> create(final TotemicNode node, final String name) {
-        return Behaviors.setup(context -> {
-            context.pipeToSelf(node.takeoverDelay(), (delay, failure) -> new Watched(new RingWatch.DelayKnown(delay)));
-            return LockActor.create(node, name);
-        });
+        return LockActor.create(node, name, null);
     }
 
     /**
@@ -125,9 +147,6 @@ public final class DistributedLock {
      * the lock carries its token.
      */
     public static Behavior<Command> create(final TotemicNode node, final String name, final Duration handOverDelay) {
-        return Behaviors.setup(context -> {
-            context.getSelf().tell(new Watched(new RingWatch.DelayKnown(handOverDelay)));
-            return LockActor.create(node, name);
-        });
+        return LockActor.create(node, name, RingWatch.checked(handOverDelay));
     }
 }

@@ -5,13 +5,12 @@
 package io.totemic.lock;
 
 import io.totemic.Totemic;
-import io.totemic.protocol.QuorumLease;
+import io.totemic.calls.Callbacks;
 import io.totemic.replicated.Place;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
 
 /**
  * Makes one node the leader, for code that is no actor. Open it under the same name on each node that may lead:
@@ -27,14 +26,15 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * <p>Safe from any thread.
  */
-public final class LeaderElection {
+public final class LeaderElection implements AutoCloseable {
 
     /** Prefix of the names of the lock tables of elections. */
     private static final String TABLE_PREFIX = "totemic.leader/";
 
     /**
-     * Notified when this node begins and ceases to lead. The two methods are called in turns, by an actor, so they must
-     * not block. What they throw is logged and changes nothing.
+     * Notified when this node begins and ceases to lead. The two methods are called in turns, one at a time,
+     * on a thread that may block. While one runs, the next waits: long work must check {@link #token}. A leader that
+     * resigns, closes or leaves is replaced when {@code onDeposed} has returned. What they throw is only logged.
      */
     public interface Listener {
 
@@ -49,18 +49,16 @@ public final class LeaderElection {
         default void onDeposed() {}
     }
 
-    private final AtomicReference<Place> granted = new AtomicReference<>();
-    private final CompletableFuture<QuorumLease> lease;
-    private final ActorRef<CandidateActor.Command> candidate;
+    private final Locks locks;
+    private final Candidate candidate;
 
     private LeaderElection(final Totemic totemic, final String name, final Listener listener) {
-        lease = totemic.quorum().lease().toCompletableFuture();
-        candidate = totemic.spawn(
-                CandidateActor.create(totemic, LockTable.open(totemic, TABLE_PREFIX + name), granted, listener),
-                "totemic-candidate");
+        locks = Locks.open(totemic, TABLE_PREFIX + Objects.requireNonNull(name, "name"));
+        candidate = new Candidate(locks, Callbacks.of(totemic.system()), listener);
+        candidate.stand();
     }
 
-    /** Makes this node a candidate for as long as it runs. Open an election once on each node. */
+    /** Makes this node a candidate until it is closed. Open an election once on each node. */
     public static LeaderElection open(final Totemic totemic, final String name) {
         return open(totemic, name, new Listener() {});
     }
@@ -80,14 +78,22 @@ public final class LeaderElection {
      * lease of the node is not held, as after a pause of the process, of which a listener learns only later.
      */
     public Optional<Place> token() {
-        final boolean hasLease = lease.isDone()
-                && !lease.isCompletedExceptionally()
-                && lease.join().isHeld();
-        return hasLease ? Optional.ofNullable(granted.get()) : Optional.empty();
+        return candidate.token();
     }
 
     /** Asks this node to let the next candidate lead, and to wait behind all others. No effect unless it leads. */
     public void resign() {
-        candidate.tell(new CandidateActor.Resign());
+        candidate.resign();
+    }
+
+    /** Begins {@link #closeAsync}, and does not wait. */
+    @Override
+    public void close() {
+        locks.close();
+    }
+
+    /** This node neither leads nor is a candidate from now on. Completes when another one may lead. */
+    public CompletionStage<Done> closeAsync() {
+        return locks.closeAsync();
     }
 }

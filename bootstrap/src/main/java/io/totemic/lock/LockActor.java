@@ -13,10 +13,13 @@ import io.totemic.lock.DistributedLock.Command;
 import io.totemic.lock.DistributedLock.Compare;
 import io.totemic.lock.DistributedLock.Event;
 import io.totemic.lock.DistributedLock.Granted;
+import io.totemic.lock.DistributedLock.Leaving;
 import io.totemic.lock.DistributedLock.Lost;
+import io.totemic.lock.DistributedLock.Receipt;
 import io.totemic.lock.DistributedLock.Release;
 import io.totemic.lock.DistributedLock.Released;
 import io.totemic.lock.DistributedLock.State;
+import io.totemic.lock.DistributedLock.StopAfter;
 import io.totemic.lock.DistributedLock.Suspended;
 import io.totemic.lock.DistributedLock.Viewed;
 import io.totemic.lock.DistributedLock.Watched;
@@ -31,7 +34,6 @@ import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
-import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
@@ -40,9 +42,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -73,23 +78,25 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private final List<ActorRef<State>> subscribers = new ArrayList<>();
     private State known = new State(Role.SUSPENDED, null, 0);
     private final RingWatch<Command> watch;
+    private final Holders holders;
     private View<LockState> view;
+    private boolean hasEnded;
 
-    static Behavior<Command> create(final TotemicNode node, final String name) {
-        return WholeSteps.only(
-                Behaviors.setup(context -> Behaviors.withTimers(timers -> new LockActor(context, timers, node, name))));
+    static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
+        return WholeSteps.only(Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new LockActor(context, timers, node, name, delay))));
     }
 
-    @SuppressWarnings("unchecked") // adapters need a class, which has no type parameters
     private LockActor(
             final ActorContext<Command> context,
             final TimerScheduler<Command> timers,
             final TotemicNode node,
-            final String name) {
+            final String name,
+            final Duration delay) {
         super(context);
         this.name = name;
         this.timers = timers;
-        watch = new RingWatch<>(node, timers, Watched::new);
+        watch = new RingWatch<>(node, delay, timers, Watched::new);
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,
@@ -101,8 +108,9 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 "replica");
         // A lock stops when its replica stops, and so do owners that watch the lock.
         context.watch(replica);
-        replica.tell(
-                new Subscribe<>(context.messageAdapter((Class<View<LockState>>) (Class<?>) View.class, Viewed::new)));
+        holders = new Holders(context, node, new Leaving(), Receipt::new);
+        final ActorRef<Command> self = context.getSelf();
+        replica.tell(ReplicatedStateMachine.observe(observation -> self.tell(new Viewed(observation))));
         node.quorum()
                 .subscribe(context.messageAdapter(
                         VoteQuorum.VerdictChanged.class,
@@ -115,10 +123,27 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
                 .onMessage(Viewed.class, m -> {
-                    view = m.view();
+                    view = m.observation().view();
                     watch.onView(view);
-                    return onNews();
+                    onNews();
+                    return m.observation().ended().isEmpty() ? this : end();
                 })
+                .onMessage(Leaving.class, m -> {
+                    requests.onLeaving(effects);
+                    applied();
+                    holders.vacate();
+                    return this;
+                })
+                .onMessage(Receipt.class, m -> {
+                    holders.onReceipt(m.receipt());
+                    return this;
+                })
+                .onMessage(StopAfter.class, m -> {
+                    m.user().ifPresent(user -> getContext().watchWith(user, new StopAfter(Optional.empty())));
+                    return m.user().isPresent() ? this : Behaviors.stopped();
+                })
+                .onSignal(PostStop.class, signal -> end())
+                .onSignal(PreRestart.class, signal -> end())
                 .onMessage(Watched.class, m -> {
                     watch.on(m.signal());
                     return onNews();
@@ -144,13 +169,28 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .build();
     }
 
+    private Behavior<Command> end() {
+        hasEnded = true;
+        owners.values().forEach(owner -> owner.tell(new Lost()));
+        owners.clear();
+        holders.close();
+        return this;
+    }
+
     private Behavior<Command> applied() {
-        effects.drainTo(effect -> effect.applyTo(this));
+        effects.drainTo(effect -> {
+            if (!hasEnded) {
+                effect.applyTo(this);
+            }
+        });
         return this;
     }
 
     private Behavior<Command> onAcquire(final Acquire acquire) {
-        if (!owners.containsValue(acquire.owner())) {
+        if (hasEnded) {
+            // Not at once, because owners answer a loss with the next request.
+            getContext().scheduleOnce(COMPARE_AGAIN_AFTER, acquire.owner(), new Lost());
+        } else if (!owners.containsValue(acquire.owner())) {
             getContext().watchWith(acquire.owner(), new ClientEnded(acquire.owner()));
             final long requestNumber = requests.onAcquire(effects);
             owners.put(requestNumber, acquire.owner());
@@ -162,6 +202,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         for (final Map.Entry<Long, ActorRef<Event>> entry : owners.entrySet()) {
             if (entry.getValue().equals(owner)) {
                 requests.onRelease(entry.getKey(), effects);
+                holders.onOver(entry.getKey());
             }
         }
         return applied();
@@ -218,11 +259,12 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         final Place token = new Place(effect.token().life(), effect.token().index());
         LOCK.info("{}: held by an actor of this node, token {}", name, token);
         owners.get(effect.requestNumber()).tell(new Granted(token));
+        holders.onGranted(effect.requestNumber(), owners.get(effect.requestNumber()));
     }
 
     @Override
     public void notifySuspended(final LockEffect.TellSuspended effect) {
-        LOCK.info("{}: its holder on this node is suspended, the ring has changed or lost quorum", name);
+        LOCK.info("{}: its holder on this node is suspended, the node leaves, or has lost the ring or quorum", name);
         owners.get(effect.requestNumber()).tell(new Suspended());
     }
 
@@ -230,6 +272,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     public void notifyLost(final LockEffect.TellLost effect) {
         LOCK.info("{}: passed to others, its holder on this node has lost it", name);
         owners.remove(effect.requestNumber()).tell(new Lost());
+        holders.onOver(effect.requestNumber());
     }
 
     @Override

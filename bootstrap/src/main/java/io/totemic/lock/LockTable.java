@@ -4,19 +4,19 @@
  */
 package io.totemic.lock;
 
-import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.calls.PendingCalls;
 import io.totemic.lock.core.TableState;
 import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Many locks of the cluster, each with a key, in one group. Spawn a table under the same name on each node that has
@@ -42,6 +42,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * </ul>
  *
  * <p>The locks are in memory, about 900 bytes of heap each. Their encoded table has at most 64 MiB.
+ *
+ * <p>Quorum means a primary ring here: one with a majority of the nodelist's votes. With {@code totemic { fencing:
+ * external }} any quorate ring grants, also each half under {@code two_node}. Then only that fencing keeps holders
+ * apart, and tokens need not grow.
+ *
+ * <p>A node that leaves suspends its holders, and waits until they have handled that message.
  *
  * <p>Like all actors, safe from any thread.
  */
@@ -78,6 +84,8 @@ public final class LockTable {
 
         public Acquire {
             check(key, patience);
+            Objects.requireNonNull(mode, "mode");
+            Objects.requireNonNull(owner, "owner");
         }
 
         /** For an owner that waits as long as necessary. */
@@ -87,17 +95,38 @@ public final class LockTable {
     }
 
     /** Releases a lock, or withdraws the request if it still waits. The owner must not use the lock from here on. */
-    public record Release(String key, ActorRef<Event> owner) implements Command {}
+    public record Release(String key, ActorRef<Event> owner) implements Command {
+        public Release {
+            Objects.requireNonNull(key, "key");
+        }
+    }
 
     /** Answers at once with what this node knows of a lock. */
-    public record GetState(String key, ActorRef<State> replyTo) implements Command {}
+    public record GetState(String key, ActorRef<State> replyTo) implements Command {
+        public GetState {
+            Objects.requireNonNull(key, "key");
+        }
+    }
 
-    record Call(String key, Mode mode, Duration patience, CompletableFuture<Locks.Attempt> attempt)
-            implements Command {}
+    record Call(Caller caller, Mode mode, Duration patience) implements Command {}
+
+    record Withdraw(Caller caller) implements Command {}
+
+    record Attach(PendingCalls calls) implements Command {}
+
+    record Leaving() implements Command {}
+
+    record Close() implements Command {}
+
+    record CloseDue() implements Command {}
+
+    record Departed() implements Command {}
+
+    record Receipt(ActorIdentity receipt) implements Command {}
 
     record OwnerEnded(ActorRef<Event> owner) implements Command {}
 
-    record Viewed(View<TableState> view) implements Command {}
+    record Viewed(Observation<TableState> observation) implements Command {}
 
     record Watched(RingWatch.Signal signal) implements Command {}
 
@@ -150,16 +179,38 @@ public final class LockTable {
      */
     public record Wanted(String key, Mode mode) implements Event {}
 
-    /** The owner does not hold the lock, and no longer waits for it. */
-    public record NotGranted(String key, Reason reason) implements Event {}
+    /**
+     * The owner does not hold the lock, and no longer waits for it.
+     *
+     * @param explanation for people; it has no part in {@code equals}
+     */
+    public record NotGranted(String key, Reason reason, String explanation) implements Event {
+        /** Without an explanation. */
+        public NotGranted(final String key, final Reason reason) {
+            this(key, reason, "");
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof NotGranted that && key.equals(that.key) && reason == that.reason;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(key, reason);
+        }
+    }
 
     /** Why a lock was not granted. */
     public enum Reason {
         /** Others held the lock, or waited for it, for as long as the owner would wait. */
         BUSY,
-        /** The table did not serve when the patience of the owner ended: there was no quorum, or it has stopped. */
+        /**
+         * The table could not grant the lock in time: there was no quorum, the takeover delay was not over, or it has
+         * stopped. The explanation says which.
+         */
         NOT_SERVING,
-        /** The table has reached its maximum size. */
+        /** The table has reached its maximum size, or too many calls are pending. */
         FULL
     }
 
@@ -182,10 +233,7 @@ public final class LockTable {
      * @param name of the table, the same on all nodes
      */
     public static Behavior<Command> create(final TotemicNode node, final String name) {
-        return Behaviors.setup(context -> {
-            context.pipeToSelf(node.takeoverDelay(), (delay, failure) -> new Watched(new RingWatch.DelayKnown(delay)));
-            return LockTableActor.create(node, name);
-        });
+        return LockTableActor.create(node, name, null);
     }
 
     /**
@@ -193,15 +241,6 @@ public final class LockTable {
      * lock carries its token.
      */
     public static Behavior<Command> create(final TotemicNode node, final String name, final Duration takeoverDelay) {
-        return Behaviors.setup(context -> {
-            context.getSelf().tell(new Watched(new RingWatch.DelayKnown(takeoverDelay)));
-            return LockTableActor.create(node, name);
-        });
-    }
-
-    /** Spawns a table that lasts as long as its node. */
-    static ActorRef<Command> open(final Totemic totemic, final String name) {
-        totemic.replicas().expect(GROUP_PREFIX + name);
-        return totemic.spawn(create(totemic, name), "totemic-locks");
+        return LockTableActor.create(node, name, RingWatch.checked(takeoverDelay));
     }
 }

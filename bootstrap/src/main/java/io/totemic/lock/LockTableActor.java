@@ -4,22 +4,33 @@
  */
 package io.totemic.lock;
 
+import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
+import io.totemic.calls.Callbacks;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.PendingCalls;
 import io.totemic.lock.LockTable.Acquire;
 import io.totemic.lock.LockTable.Answered;
+import io.totemic.lock.LockTable.Attach;
 import io.totemic.lock.LockTable.Call;
+import io.totemic.lock.LockTable.Close;
+import io.totemic.lock.LockTable.CloseDue;
 import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Compare;
+import io.totemic.lock.LockTable.Departed;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.GetState;
+import io.totemic.lock.LockTable.Leaving;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.OwnerEnded;
 import io.totemic.lock.LockTable.PatienceOver;
 import io.totemic.lock.LockTable.Reason;
+import io.totemic.lock.LockTable.Receipt;
 import io.totemic.lock.LockTable.Release;
 import io.totemic.lock.LockTable.Viewed;
 import io.totemic.lock.LockTable.Watched;
+import io.totemic.lock.LockTable.Withdraw;
 import io.totemic.lock.LockTableMachine.Change;
 import io.totemic.lock.LockTableMachine.Kind;
 import io.totemic.lock.core.TableEffect;
@@ -30,25 +41,31 @@ import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.lock.core.Token;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
-import io.totemic.protocol.QuorumLease;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -71,35 +88,49 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private static final Logger LOCK = LoggerFactory.getLogger("totemic.LOCK");
 
-    private record Claim(String key, ActorRef<Event> owner) {}
+    /** A request, either of an actor or of a caller. */
+    private record Claim(String key, ActorRef<Event> owner, Caller caller) {}
 
     private final String name;
     private final TimerScheduler<Command> timers;
     private final ActorRef<ReplicatedStateMachine.Command<TableState, Change, Outcome>> replica;
-    private final CompletableFuture<QuorumLease> lease;
+    private final TotemicNode node;
+    private final Holders holders;
+
+    /** Weak, because a program may wrap the table anew for each call. A pending call keeps its own alive. */
+    private final Set<PendingCalls> handles = Collections.newSetFromMap(new WeakHashMap<>());
+
+    private final AtomicBoolean isMember = new AtomicBoolean(true);
     private final TableRequests requests = new TableRequests();
     private final Effects<TableEffect> effects = new Effects<>();
     private final TreeMap<Long, Claim> claims = new TreeMap<>();
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
     private final RingWatch<Command> watch;
     private View<TableState> view;
+    private Caller.Tenure tenure;
+    private boolean isClosing;
+    private boolean isHandingOver;
 
-    static Behavior<Command> create(final TotemicNode node, final String name) {
+    /** Why nothing is granted any more; empty if that is not so. */
+    private String refusal = "";
+
+    static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
         return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new LockTableActor(context, timers, node, name))));
+                context -> Behaviors.withTimers(timers -> new LockTableActor(context, timers, node, name, delay))));
     }
 
-    @SuppressWarnings("unchecked") // adapters need a class, which has no type parameters
     private LockTableActor(
             final ActorContext<Command> context,
             final TimerScheduler<Command> timers,
             final TotemicNode node,
-            final String name) {
+            final String name,
+            final Duration delay) {
         super(context);
         this.name = name;
         this.timers = timers;
-        watch = new RingWatch<>(node, timers, Watched::new);
-        lease = node.quorum().lease().toCompletableFuture();
+        watch = new RingWatch<>(node, delay, timers, Watched::new);
+        this.node = node;
+        holders = new Holders(context, node, new Leaving(), Receipt::new);
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,
@@ -108,11 +139,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                         ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES)
                                 .withNewLife(NewLife.WHEN_QUORATE)
                                 .withHandOver(HAND_OVER)),
-                "replica");
+                "replica",
+                DispatcherSelector.sameAsParent());
         // The table stops when its replica stops, and so do owners that watch the table.
         context.watch(replica);
-        replica.tell(
-                new Subscribe<>(context.messageAdapter((Class<View<TableState>>) (Class<?>) View.class, Viewed::new)));
+        final ActorRef<Command> self = context.getSelf();
+        replica.tell(ReplicatedStateMachine.observe(observation -> self.tell(new Viewed(observation))));
         node.quorum()
                 .subscribe(context.messageAdapter(
                         VoteQuorum.VerdictChanged.class,
@@ -125,11 +157,41 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onAnyMessage(this::onMessage)
                 .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
                 .onSignal(PostStop.class, signal -> {
-                    requests.onStopped(effects);
-                    effects.drainTo(effect -> effect.applyTo(this));
+                    end(node.replicas().users().hasEnded() ? NodeUsers.ENDED : Locks.STOPPED);
+                    List.copyOf(handles).forEach(calls -> calls.stop(refusal));
+                    return this;
+                })
+                .onSignal(PreRestart.class, signal -> {
+                    end(Locks.STOPPED);
                     return this;
                 })
                 .build();
+    }
+
+    private void end(final String reason) {
+        refusal = refusal.isEmpty() ? reason : refusal;
+        requests.onStopped(effects);
+        applyEffects();
+        holders.close();
+    }
+
+    private void vacate(final String reason) {
+        refusal = refusal.isEmpty() ? reason : refusal;
+        requests.onLeaving(effects);
+        applyEffects();
+        callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
+        holders.vacate();
+    }
+
+    private List<Caller> callers() {
+        return claims.values().stream()
+                .map(Claim::caller)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private void applyEffects() {
+        effects.drainTo(effect -> effect.applyTo(this));
     }
 
     private Behavior<Command> onMessage(final Command message) {
@@ -139,14 +201,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final Long number =
                     numbersOf.getOrDefault(release.owner(), new TreeMap<>()).get(release.key());
             if (number != null) {
-                requests.onRelease(number, effects);
+                release(number);
             }
         } else if (message instanceof Answered answered) {
             onAnswered(answered);
         } else if (message instanceof Viewed viewed) {
-            view = viewed.view();
-            watch.onView(view);
-            onNews();
+            onObserved(viewed.observation());
         } else if (message instanceof Watched watched) {
             watch.on(watched.signal());
             onNews();
@@ -154,21 +214,103 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             requests.onPatienceOver(over.requestNumber(), effects);
         } else if (message instanceof OwnerEnded ended) {
             List.copyOf(numbersOf.getOrDefault(ended.owner(), new TreeMap<>()).values())
-                    .forEach(number -> requests.onRelease(number, effects));
+                    .forEach(number -> release(number));
         } else if (message instanceof Compare) {
             requests.compareAll(effects);
         } else if (message instanceof GetState get) {
             get.replyTo().tell(stateOf(get.key()));
         } else if (message instanceof Call call) {
-            final ActorRef<Event> owner =
-                    getContext().spawnAnonymous(CallerActor.create(getContext().getSelf(), lease, call.attempt()));
-            onAcquire(new Acquire(call.key(), call.mode(), call.patience(), owner));
+            onCall(call);
+        } else if (message instanceof Withdraw withdrawn) {
+            withdraw(withdrawn.caller());
+        } else if (message instanceof Departed) {
+            return Behaviors.stopped();
+        } else {
+            onLifeCycle(message);
         }
-        effects.drainTo(effect -> effect.applyTo(this));
+        applyEffects();
+        if (isClosing && holders.isVacated()) {
+            handOver();
+        }
         return this;
     }
 
+    private void onLifeCycle(final Command message) {
+        if (message instanceof Attach attach) {
+            handles.add(attach.calls());
+            attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
+        } else if (message instanceof Leaving) {
+            vacate(NodeUsers.ENDED);
+        } else if (message instanceof Receipt receipt) {
+            holders.onReceipt(receipt.receipt());
+        } else if (message instanceof Close && !isClosing) {
+            isClosing = true;
+            vacate(Locks.CLOSED);
+            timers.startSingleTimer(
+                    new CloseDue(), NodeUsers.waitedFor(getContext().getSystem()));
+        } else if (message instanceof CloseDue
+                && !isHandingOver
+                && !node.replicas().users().isLeaving()) {
+            // A node that leaves keeps such locks to its end.
+            LOCK.warn("{}: locks pass on that were not released after the table was closed", name);
+            handOver();
+        }
+    }
+
+    private void handOver() {
+        if (!isHandingOver) {
+            isHandingOver = true;
+            final Replicas.Depart depart = new Replicas.Depart(new CompletableFuture<>());
+            getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed());
+            replica.tell(ReplicatedStateMachine.ofNode(depart));
+        }
+    }
+
+    private void onObserved(final Observation<TableState> observation) {
+        if (view == null) {
+            node.watchMember(observation.view().self(), () -> isMember.set(false));
+        }
+        view = observation.view();
+        watch.onView(view);
+        onNews();
+        if (!observation.ended().isEmpty()) {
+            end(observation.ended());
+        }
+    }
+
+    private void onCall(final Call call) {
+        final Caller caller = call.caller();
+        if (refusal.isEmpty()) {
+            caller.onAccepted(add(new Claim(caller.key(), null, caller), call.mode(), call.patience()));
+        } else {
+            caller.on(notServing(caller.key()), null);
+        }
+    }
+
+    /** A caller does not wait for quorum to hear of its release: the lock is released then, or has passed on. */
+    private void withdraw(final Caller caller) {
+        final Claim claim = claims.get(caller.number());
+        if (claim == null || !caller.equals(claim.caller)) {
+            return;
+        }
+        if ((caller.grant() == 0 && !caller.isLost()) || watch.standing() == RingWatch.Standing.SUSPENDED) {
+            requests.onAbandoned(caller.number(), effects);
+        } else {
+            release(caller.number());
+        }
+    }
+
+    private void release(final long number) {
+        requests.onRelease(number, effects);
+        holders.onOver(number);
+    }
+
     private void onAcquire(final Acquire acquire) {
+        if (!refusal.isEmpty()
+                && !numbersOf.getOrDefault(acquire.owner(), new TreeMap<>()).containsKey(acquire.key())) {
+            acquire.owner().tell(notServing(acquire.key()));
+            return;
+        }
         final TreeMap<String, Long> numbers = numbersOf.computeIfAbsent(acquire.owner(), owner -> {
             getContext().watchWith(owner, new OwnerEnded(owner));
             return new TreeMap<>();
@@ -176,14 +318,19 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (numbers.containsKey(acquire.key())) {
             return;
         }
-        final Duration patience = acquire.patience();
+        numbers.put(
+                acquire.key(),
+                add(new Claim(acquire.key(), acquire.owner(), null), acquire.mode(), acquire.patience()));
+    }
+
+    private long add(final Claim claim, final Mode mode, final Duration patience) {
         final boolean isPatient = patience == null || !patience.isZero();
-        final long number = requests.onAcquire(acquire.key(), acquire.mode() == Mode.SHARED, isPatient, effects);
-        numbers.put(acquire.key(), number);
-        claims.put(number, new Claim(acquire.key(), acquire.owner()));
+        final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, effects);
+        claims.put(number, claim);
         if (isPatient && patience != null && patience.compareTo(PATIENCE_MAX) < 0) {
             timers.startSingleTimer(number, new PatienceOver(number), patience);
         }
+        return number;
     }
 
     private void onNews() {
@@ -193,9 +340,18 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
                 }
+                if (tenure == null || !tenure.ring().equals(view.ring())) {
+                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember);
+                    // Losses first: only what remains granted is confirmed.
+                    applyEffects();
+                    callers().forEach(caller -> caller.confirm(tenure));
+                }
             }
             case AGREEING -> requests.onAgreeing();
-            case SUSPENDED -> requests.onSuspended(effects);
+            case SUSPENDED -> {
+                requests.onSuspended(effects);
+                callers().stream().filter(Caller::isReleased).forEach(this::withdraw);
+            }
         }
     }
 
@@ -259,10 +415,28 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (isLast(effect.notice())) {
             forget(effect.requestNumber(), claim);
         }
-        claim.owner.tell(event);
+        if (effect.notice() == Notice.GRANTED) {
+            holders.onGranted(effect.requestNumber(), claim.owner);
+        }
+        if (claim.caller == null) {
+            claim.owner.tell(event);
+        } else {
+            claim.caller.on(event, tenure);
+        }
     }
 
-    private static Event eventOf(final String key, final TableEffect.Tell effect) {
+    private Event notServing(final String key) {
+        return new LockTable.NotGranted(
+                key,
+                Reason.NOT_SERVING,
+                refusal.isEmpty()
+                        ? node.replicas()
+                                .reasonOf(LockTable.GROUP_PREFIX + name)
+                                .orElse("the ring has not confirmed the request in time")
+                        : refusal);
+    }
+
+    private Event eventOf(final String key, final TableEffect.Tell effect) {
         return switch (effect.notice()) {
             case GRANTED ->
                 new LockTable.Granted(
@@ -272,22 +446,27 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             case WANTED_ALONE -> new LockTable.Wanted(key, Mode.EXCLUSIVE);
             case LOST -> new LockTable.Lost(key);
             case RELEASED -> new LockTable.Released(key);
-            case BUSY -> new LockTable.NotGranted(key, Reason.BUSY);
-            case SUSPENDED_TABLE -> new LockTable.NotGranted(key, Reason.NOT_SERVING);
-            case FULL -> new LockTable.NotGranted(key, Reason.FULL);
+            case BUSY -> new LockTable.NotGranted(key, Reason.BUSY, "others hold the lock or wait for it");
+            case TAKEOVER -> new LockTable.NotGranted(key, Reason.NOT_SERVING, Locks.TAKEOVER);
+            case SUSPENDED_TABLE -> notServing(key);
+            case FULL -> new LockTable.NotGranted(key, Reason.FULL, "the table has reached its maximum size");
         };
     }
 
     private static boolean isLast(final Notice notice) {
         return switch (notice) {
             case GRANTED, SUSPENDED, WANTED_SHARED, WANTED_ALONE -> false;
-            case LOST, RELEASED, BUSY, SUSPENDED_TABLE, FULL -> true;
+            case LOST, RELEASED, BUSY, TAKEOVER, SUSPENDED_TABLE, FULL -> true;
         };
     }
 
     private void forget(final long number, final Claim claim) {
         timers.cancel(number);
         claims.remove(number);
+        holders.onOver(number);
+        if (claim.owner == null) {
+            return;
+        }
         final TreeMap<String, Long> numbers = numbersOf.get(claim.owner);
         numbers.remove(claim.key);
         if (numbers.isEmpty()) {

@@ -4,78 +4,110 @@
  */
 package io.totemic.lock;
 
+import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
+import io.totemic.calls.PendingCalls;
+import io.totemic.lock.LockTable.Attach;
+import io.totemic.lock.LockTable.Close;
 import io.totemic.lock.LockTable.Command;
-import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
-import io.totemic.protocol.QuorumLease;
 import io.totemic.replicated.Place;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The locks of a {@link LockTable} for code that is no actor.
  *
- * <p>Safe from any thread. Futures are completed on the dispatcher of the table.
+ * <p>Safe from any thread. Every future completes, on a thread that may block. At most 32 768 calls are pending.
  */
-public final class Locks {
+public final class Locks implements AutoCloseable {
+    static final String STOPPED = "the lock table has stopped";
+    static final String CLOSED = "the lock table is closed";
+    static final String TAKEOVER =
+            "nobody holds the lock, but an earlier holder may not know that before the takeover delay is over";
 
     private final ActorRef<Command> table;
+    private final PendingCalls calls = new PendingCalls();
+    private final Runnable onClose;
 
-    /** The locks of the table on this node. */
+    /** The locks of the table on this node. Keep this object as long as the table. */
     public Locks(final ActorRef<Command> table) {
-        this.table = table;
+        this(table, () -> {});
     }
 
-    /** Opens the table of this name on this node. Open it once, and on each node. */
+    private Locks(final ActorRef<Command> table, final Runnable onClose) {
+        this.table = table;
+        this.onClose = onClose;
+        calls.connect(table, new Attach(calls), STOPPED);
+    }
+
+    /**
+     * Opens the table of this name on this node. Open it once, and on each node.
+     *
+     * @throws IllegalArgumentException if the name has more than 114 bytes
+     */
     public static Locks open(final Totemic totemic, final String name) {
-        return new Locks(LockTable.open(totemic, name));
+        final Runnable onClose =
+                totemic.replicas().expect(LockTable.GROUP_PREFIX + Objects.requireNonNull(name, "name"));
+        return new Locks(
+                totemic.spawn(LockTable.create(totemic, name), "totemic-locks", ReplicaDispatcher.PROPS), onClose);
     }
 
     /** What became of a request for a lock. */
     public sealed interface Attempt {}
 
-    /** The lock was not granted. */
-    public record NotHeld(Reason reason) implements Attempt {}
+    /**
+     * The lock was not granted.
+     *
+     * @param explanation for people; it has no part in {@code equals}
+     */
+    public record NotHeld(Reason reason, String explanation) implements Attempt {
+        /** Without an explanation. */
+        public NotHeld(final Reason reason) {
+            this(reason, "");
+        }
+
+        /** Whether the table serves, and only the takeover delay was in the way. */
+        public boolean isTakeoverPending() {
+            return TAKEOVER.equals(explanation);
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof NotHeld that && reason == that.reason;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hashCode(reason);
+        }
+    }
 
     /**
      * A lock that was granted. It is released by {@link #release}, {@link #close}, or the end of the table.
      *
-     * <p>Check {@link #isHeld} before each use of what the lock protects, or pass on the token.
+     * <p>Check {@link #isHeld} before each use of what the lock protects, or pass on the token. Always release it: a
+     * node that leaves waits for that.
      */
     public static final class Held implements Attempt, AutoCloseable {
 
-        private final ActorRef<Command> table;
-        private final ActorRef<Event> owner;
-        private final String key;
-        private final CompletableFuture<QuorumLease> lease;
-        private final CompletableFuture<Done> lost = new CompletableFuture<>();
-        private final CompletableFuture<Done> suspended = new CompletableFuture<>();
-        private final CompletableFuture<Done> released = new CompletableFuture<>();
-        private final CompletableFuture<Mode> wanted = new CompletableFuture<>();
+        private final Caller caller;
         private final Place token;
-        private volatile boolean isGranted = true;
-        private volatile boolean isReleased;
 
-        Held(
-                final ActorRef<Command> table,
-                final ActorRef<Event> owner,
-                final CompletableFuture<QuorumLease> lease,
-                final LockTable.Granted granted) {
-            this.table = table;
-            this.owner = owner;
-            this.lease = lease;
-            key = granted.key();
-            token = granted.token();
+        Held(final Caller caller, final Place token) {
+            this.caller = caller;
+            this.token = token;
         }
 
         /** The key of the lock. */
         public String key() {
-            return key;
+            return caller.key();
         }
 
         /** Greater than those of all earlier holders. */
@@ -89,13 +121,12 @@ public final class Locks {
          * changes suspends the lock, but nobody else need have had it.
          */
         public boolean isHeld() {
-            final QuorumLease known = lease.getNow(null);
-            return isGranted && !isReleased && known != null && known.isHeld();
+            return caller.isHeld();
         }
 
-        /** Completes when the lock has passed to others, or when the table has stopped. */
+        /** Completes when the lock has passed to others, or when the table closes or its node leaves. */
         public CompletionStage<Done> whenLost() {
-            return lost.minimalCompletionStage();
+            return caller.lost.minimalCompletionStage();
         }
 
         /**
@@ -103,20 +134,18 @@ public final class Locks {
          * quorum: stop whatever it protects. The lock may still be held again afterwards.
          */
         public CompletionStage<Done> whenSuspended() {
-            return suspended.minimalCompletionStage();
+            return caller.suspended.minimalCompletionStage();
         }
 
         /** Completes when another owner waits for the lock, with how it wants it. */
         public CompletionStage<Mode> whenWanted() {
-            return wanted.minimalCompletionStage();
+            return caller.wanted.minimalCompletionStage();
         }
 
-        /** Releases the lock. Completes when the cluster has taken note of it; also if the lock was lost. */
+        /** Releases the lock. Completes when the cluster has taken note of it; also if it was lost, or quorum is. */
         public CompletionStage<Done> release() {
-            isReleased = true;
-            isGranted = false;
-            table.tell(new LockTable.Release(key, owner));
-            return released.minimalCompletionStage();
+            caller.release();
+            return caller.released.minimalCompletionStage();
         }
 
         /** Releases the lock, without waiting until the cluster has taken note of it. */
@@ -125,42 +154,70 @@ public final class Locks {
             release();
         }
 
-        void on(final Event event) {
-            if (event instanceof LockTable.Granted) {
-                isGranted = !isReleased;
-            } else if (event instanceof LockTable.Suspended) {
-                isGranted = false;
-                suspended.complete(Done.getInstance());
-            } else if (event instanceof LockTable.Wanted waiting) {
-                wanted.complete(waiting.mode());
-            } else if (event instanceof LockTable.Released) {
-                released.complete(Done.getInstance());
-            } else {
-                onLost();
-            }
+        Caller caller() {
+            return caller;
         }
 
-        /** The lock has passed to others, or its owner has ended. */
-        void onLost() {
-            isGranted = false;
-            if (!released.isDone()) {
-                suspended.complete(Done.getInstance());
-                lost.complete(Done.getInstance());
-                released.complete(Done.getInstance());
-            }
+        @Override
+        public String toString() {
+            return "Held[key=" + key() + ", token=" + token + "]";
         }
     }
 
     /**
-     * Requests a lock. Completes with {@link Held} or {@link NotHeld}.
+     * Requests a lock. Completes with {@link Held} or {@link NotHeld}. If this future is cancelled or times out, the
+     * request is withdrawn, and a grant that was on its way is released.
      *
      * @param patience as in {@link LockTable.Acquire}
      * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
      */
     public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
         LockTable.check(key, patience);
-        final CompletableFuture<Attempt> attempt = new CompletableFuture<>();
-        table.tell(new LockTable.Call(key, mode, patience, attempt));
-        return attempt.minimalCompletionStage();
+        Objects.requireNonNull(mode, "mode");
+        return calls.<Attempt>call(
+                0,
+                (cause, explanation) ->
+                        new NotHeld(cause == PendingCalls.Cause.FULL ? Reason.FULL : Reason.NOT_SERVING, explanation),
+                call -> {
+                    final Caller caller = new Caller(table, key, calls, call);
+                    call.reply().onAbandoned(caller::release);
+                    table.tell(new LockTable.Call(caller, mode, patience));
+                });
+    }
+
+    /**
+     * Like {@link #acquire}, but waits for the answer.
+     *
+     * @throws InterruptedException if the thread is interrupted; it does not hold the lock then
+     */
+    public Attempt tryLock(final String key, final Mode mode, final Duration patience) throws InterruptedException {
+        final CompletableFuture<Attempt> attempt = acquire(key, mode, patience).toCompletableFuture();
+        try {
+            return attempt.get();
+        } catch (final InterruptedException e) {
+            if (!attempt.cancel(false) && attempt.join() instanceof Held late) {
+                late.close();
+            }
+            throw e;
+        } catch (final ExecutionException e) {
+            throw new IllegalStateException("an attempt does not fail", e);
+        }
+    }
+
+    /** Begins {@link #closeAsync}, and does not wait. */
+    @Override
+    public void close() {
+        calls.refuse(CLOSED);
+        onClose.run();
+        table.tell(new Close());
+    }
+
+    /**
+     * Closes the table on this node. Requests are refused, and holders lose their locks. Each passes on when its holder
+     * releases it, or else after {@code totemic.replicas.hand-over}. Completes when the table has stopped.
+     */
+    public CompletionStage<Done> closeAsync() {
+        close();
+        return calls.whenStopped();
     }
 }

@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.lock.core.Absentees;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.VoteQuorum;
@@ -15,6 +16,7 @@ import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -48,7 +50,7 @@ final class RingWatch<M> {
 
     record VerdictReceived(VoteQuorum.VerdictChanged verdict) implements Signal {}
 
-    record DelayKnown(Duration delay) implements Signal {}
+    record LeaseBegun() implements Signal {}
 
     record PastWaited() implements Signal {}
 
@@ -61,24 +63,44 @@ final class RingWatch<M> {
     private final TotemicNode node;
     private final TimerScheduler<M> timers;
     private final Function<Signal, M> wrap;
+    private final Duration givenDelay;
     private final Absentees absentees = new Absentees();
     private Role role;
     private RingId viewRing;
+    private RingId servedOn;
     private VoteQuorum.VerdictChanged verdict;
-    private Duration handOverDelay;
+    private long life;
+    private QuorumLease lease;
+    private boolean isPrimary;
+    private boolean hasSeenOthers;
     private Standing standing = Standing.SUSPENDED;
     private boolean hasLease;
     private boolean isUncontested;
     private boolean isRingQuorate;
 
-    RingWatch(final TotemicNode node, final TimerScheduler<M> timers, final Function<Signal, M> wrap) {
+    /** With this takeover delay; null for that of the node, which a reload may change. */
+    RingWatch(
+            final TotemicNode node,
+            final Duration givenDelay,
+            final TimerScheduler<M> timers,
+            final Function<Signal, M> wrap) {
         this.node = node;
+        this.givenDelay = givenDelay;
         this.timers = timers;
         this.wrap = wrap;
     }
 
     /** The replica has this view. */
     void onView(final View<?> view) {
+        if (view.isServing()) {
+            if (life != view.place().life() && view.ring().equals(servedOn)) {
+                // The queues have begun anew under holders that no change of the ring has warned.
+                absentees.onRing(verdict == null ? NodeSet.EMPTY : verdict.members(), false);
+                awaitPast();
+            }
+            life = view.place().life();
+            servedOn = view.ring();
+        }
         role = view.role();
         viewRing = view.ring();
         stand();
@@ -88,6 +110,8 @@ final class RingWatch<M> {
         if (signal instanceof VerdictReceived received) {
             final boolean isOtherRing = verdict == null || !Objects.equals(verdict.ringId(), received.verdict.ringId());
             verdict = received.verdict;
+            isPrimary = lease().primaryRule().isPrimary(verdict.members(), verdict.verdict());
+            hasSeenOthers |= verdict.members().size() > 1;
             if (isOtherRing) {
                 onRing();
             }
@@ -96,9 +120,8 @@ final class RingWatch<M> {
         } else if (signal instanceof LeaseOver) {
             hasLease = false;
             stand();
-        } else if (signal instanceof DelayKnown known) {
-            handOverDelay = known.delay;
-            awaitPast();
+        } else if (signal instanceof LeaseBegun) {
+            stand();
         } else if (signal instanceof PastWaited) {
             absentees.onPastWaited();
         } else if (signal instanceof Waited waited) {
@@ -114,7 +137,7 @@ final class RingWatch<M> {
     boolean isSameRing() {
         return viewRing != null
                 && verdict != null
-                && verdict.verdict().isQuorate()
+                && isPrimary
                 && verdict.ringId().equals(viewRing);
     }
 
@@ -139,12 +162,16 @@ final class RingWatch<M> {
 
     private void stand() {
         final boolean isSameRing = isSameRing();
-        if (isSameRing && role == Role.SERVING) {
+        final Duration untilLease = isSameRing ? lease().untilStart() : Duration.ZERO;
+        if (!untilLease.isZero()) {
+            timers.startSingleTimer(LeaseBegun.class, wrap.apply(new LeaseBegun()), untilLease);
+        }
+        if (isSameRing && role == Role.SERVING && untilLease.isZero()) {
             hasLease = false;
             isUncontested = true;
             standing = Standing.IN_FORCE;
         } else {
-            isUncontested &= isSameRing ? role == Role.CATCHING_UP : hasLease;
+            isUncontested &= isSameRing ? role == Role.CATCHING_UP || role == Role.SERVING : hasLease;
             standing = isUncontested ? Standing.AGREEING : Standing.SUSPENDED;
             timers.cancel(LookForEnded.class);
         }
@@ -157,7 +184,7 @@ final class RingWatch<M> {
     private void onVerdict() {
         timers.cancel(LeaseOver.class);
         if (verdict.verdict().state() != QuorumVerdict.State.PENDING) {
-            isRingQuorate = verdict.verdict().isQuorate();
+            isRingQuorate = isPrimary;
             hasLease &= isRingQuorate;
         } else {
             hasLease = !verdict.lease().isZero();
@@ -169,24 +196,47 @@ final class RingWatch<M> {
 
     /** Any previous holder had lost the lock when this ring was formed, so the delay is counted from then. */
     private void onRing() {
-        // Before the delay is known, absent nodes cannot be waited for one by one: all are waited for, from when it is
-        // known. A ring that ended before its quorum was decided changes nothing as long as no other node can have
-        // quorum.
-        final boolean isContinued = (isRingQuorate || hasLease) && handOverDelay != null;
+        // A ring that ended before its quorum was decided changes nothing as long as no other node can have quorum.
+        final boolean isContinued = isRingQuorate || hasLease;
         final NodeSet gone = absentees.onRing(verdict.members(), isContinued);
         if (!isContinued) {
             awaitPast();
         } else {
             for (final NodeId each : gone) {
-                timers.startSingleTimer(each, wrap.apply(new Waited(each)), handOverDelay);
+                timers.startSingleTimer(each, wrap.apply(new Waited(each)), delay());
             }
         }
         isRingQuorate = false;
     }
 
     private void awaitPast() {
-        if (handOverDelay != null) {
-            timers.startSingleTimer(PastWaited.class, wrap.apply(new PastWaited()), handOverDelay);
+        if (!hasSeenOthers && node.replicas().primaryRule().votes().keySet().equals(Set.of(node.self()))) {
+            // The only node of a cluster has nobody to wait for.
+            absentees.onPastWaited();
+        } else {
+            hasSeenOthers = true;
+            timers.startSingleTimer(PastWaited.class, wrap.apply(new PastWaited()), delay());
         }
+    }
+
+    // Views and verdicts come from a node that has started, so its futures are complete.
+
+    private Duration delay() {
+        return givenDelay == null ? node.takeoverDelay().toCompletableFuture().getNow(null) : givenDelay;
+    }
+
+    QuorumLease lease() {
+        if (lease == null) {
+            lease = node.quorum().lease().toCompletableFuture().getNow(null);
+        }
+        return lease;
+    }
+
+    /** Returns a takeover delay that an application has given, or throws if it is negative. */
+    static Duration checked(final Duration delay) {
+        if (delay.isNegative()) {
+            throw new IllegalArgumentException("the takeover delay is " + delay + ", must not be negative");
+        }
+        return delay;
     }
 }

@@ -9,6 +9,7 @@ import io.totemic.GroupEvent;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
+import io.totemic.calls.PendingCalls;
 import io.totemic.config.NodeConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumVerdict;
@@ -16,17 +17,18 @@ import io.totemic.protocol.RingId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -46,7 +48,7 @@ import org.apache.pekko.stream.javadsl.Source;
  * has noticed that it is cut off, its last view is out of date; {@link io.totemic.Quorum#lease} tells that from any
  * thread. Nodes that do not open {@code Members} are in no view, nor are those whose attributes this node cannot read.
  */
-public final class Members {
+public final class Members implements AutoCloseable {
 
     /** The group of all nodes that have opened this. */
     static final String GROUP = "totemic.members";
@@ -54,19 +56,39 @@ public final class Members {
     /** Number of views that are buffered for a stream. */
     private static final int BUFFERED = 16;
 
+    static final String STOPPED = "the members of this node are closed";
+
     /** The messages of the actor on each node. */
     public sealed interface Command {}
 
     /** Replaces the attributes of this node. */
-    public record Describe(Map<String, String> attributes) implements Command {}
+    public record Describe(Map<String, String> attributes) implements Command {
+        public Describe {
+            attributes = Map.copyOf(attributes);
+        }
+    }
 
     /** Requests the current view. If there is none yet, it is answered as soon as there is. */
     public record GetView(ActorRef<View> replyTo) implements Command {}
 
     /** Sends the current view to the subscriber, and each later one until the subscriber stops. */
-    public record Subscribe(ActorRef<View> subscriber) implements Command {}
+    public record Subscribe(ActorRef<View> subscriber) implements Command {
+        public Subscribe {
+            Objects.requireNonNull(subscriber, "subscriber");
+        }
+    }
 
-    record Call(Consumer<View> client) implements Command {}
+    record Call(PendingCalls.Call<View> call) implements Command {}
+
+    record Withdraw(PendingCalls.Call<View> call) implements Command {}
+
+    record Attach(PendingCalls calls) implements Command {}
+
+    record Close() implements Command {}
+
+    record Ended(String reason) implements Command {}
+
+    record Receipt(ActorIdentity receipt) implements Command {}
 
     record Started(NodeConfig self) implements Command {}
 
@@ -116,19 +138,22 @@ public final class Members {
     }
 
     private final ActorRef<Command> actor;
+    private final PendingCalls calls = new PendingCalls();
 
     private Members(final ActorRef<Command> actor) {
         this.actor = actor;
+        calls.connect(actor, new Attach(calls), STOPPED);
     }
 
-    /** Takes part with these attributes, and as long as the node. Open it once on each node. */
+    /** Takes part with these attributes, until it is closed. Open it once on each node. */
     public static Members open(final Totemic totemic, final Map<String, String> attributes) {
         return of(totemic.spawn(create(totemic, attributes), GROUP));
     }
 
     /** The same as an actor. Spawn one on each node. */
     public static Behavior<Command> create(final TotemicNode node, final Map<String, String> attributes) {
-        return WholeSteps.only(Behaviors.setup(context -> new MembersActor(context, node, attributes)));
+        final Map<String, String> copy = new TreeMap<>(attributes);
+        return WholeSteps.only(Behaviors.setup(context -> new MembersActor(context, node, copy)));
     }
 
     /** The methods for an actor that was spawned with {@link #create}. */
@@ -136,11 +161,20 @@ public final class Members {
         return new Members(actor);
     }
 
-    /** The current view, or the first one if there is none yet. */
+    /**
+     * The current view, or the first one if there is none yet. Fails with {@code IllegalStateException} after
+     * {@link #close} or the end of the node.
+     */
     public CompletionStage<View> view() {
-        final CompletableFuture<View> view = new CompletableFuture<>();
-        actor.tell(new Call(view::complete));
-        return view;
+        return calls.<View>call(
+                0,
+                (cause, explanation) -> {
+                    throw new IllegalStateException(explanation);
+                },
+                call -> {
+                    call.reply().onAbandoned(() -> actor.tell(new Withdraw(call)));
+                    actor.tell(new Call(call));
+                });
     }
 
     /** Replaces the attributes of this node. A view with the new ones follows at all nodes. */
@@ -153,7 +187,7 @@ public final class Members {
         actor.tell(new Subscribe(subscriber));
     }
 
-    /** The current view, then each later one, without end. A slow stream misses older views, but never the latest. */
+    /** The current view, then each later one until the end. A slow stream misses older views, never the latest. */
     public Source<View, NotUsed> source() {
         return Source.<View>actorRef(
                         received -> Optional.empty(),
@@ -163,6 +197,17 @@ public final class Members {
                 .mapMaterializedValue(subscriber -> {
                     subscribe(Adapter.toTyped(subscriber));
                     return NotUsed.getInstance();
+                })
+                .viaMat(KillSwitches.single(), (none, end) -> {
+                    calls.whenStopped().thenRun(end::shutdown);
+                    return none;
                 });
+    }
+
+    /** Takes this node out of the views of the others. Pending calls fail, and streams complete. */
+    @Override
+    public void close() {
+        calls.stop(STOPPED);
+        actor.tell(new Close());
     }
 }

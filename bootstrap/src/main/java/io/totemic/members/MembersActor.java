@@ -7,45 +7,61 @@ package io.totemic.members;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
+import io.totemic.calls.Callbacks;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.Receipts;
+import io.totemic.calls.Subscribers;
 import io.totemic.config.NodeConfig;
+import io.totemic.members.Members.Attach;
 import io.totemic.members.Members.Call;
+import io.totemic.members.Members.Close;
 import io.totemic.members.Members.Command;
 import io.totemic.members.Members.Describe;
+import io.totemic.members.Members.Ended;
 import io.totemic.members.Members.EventReceived;
 import io.totemic.members.Members.GetView;
 import io.totemic.members.Members.Introduce;
 import io.totemic.members.Members.Joined;
 import io.totemic.members.Members.Member;
+import io.totemic.members.Members.Receipt;
 import io.totemic.members.Members.Started;
 import io.totemic.members.Members.Subscribe;
 import io.totemic.members.Members.SubscriberEnded;
 import io.totemic.members.Members.View;
+import io.totemic.members.Members.Withdraw;
 import io.totemic.members.core.Introductions;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.SendResult;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** Introduces its node to the others, and makes views of what all have said. */
 final class MembersActor extends AbstractBehavior<Command> {
 
-    private final Executor callbacks;
+    private final NodeUsers.User user;
+    private final Receipts receipts;
+    private final List<PendingCalls> handles = new ArrayList<>();
     private final Introductions<Introduction> introductions = new Introductions<>();
-    private final List<ActorRef<View>> subscribers = new ArrayList<>();
-    private final List<Consumer<View>> waiting = new ArrayList<>();
+    private final Subscribers<View, View> subscribers;
+    private final Set<ActorRef<View>> asking = new LinkedHashSet<>();
+    private final Set<PendingCalls.Call<View>> calling = new LinkedHashSet<>();
+    private String ended = "";
     private SortedMap<String, String> attributes;
     private NodeConfig self;
     private Group<Introduction> group;
@@ -57,10 +73,13 @@ final class MembersActor extends AbstractBehavior<Command> {
     MembersActor(final ActorContext<Command> context, final TotemicNode node, final Map<String, String> attributes) {
         super(context);
         this.attributes = new TreeMap<>(attributes);
-        callbacks = context.getExecutionContext();
+        receipts = new Receipts(context, Receipt::new);
+        subscribers = Subscribers.ofStates(receipts);
+        final ActorRef<Command> own = context.getSelf();
+        user = node.replicas().users().onEnd(() -> own.tell(new Ended(NodeUsers.ENDED)));
         context.pipeToSelf(node.view(), (view, failure) -> {
             if (failure != null) {
-                throw new IllegalStateException("the node has not started", failure);
+                return new Ended("the node has not started: " + failure.getMessage());
             }
             return new Started(view.self());
         });
@@ -94,32 +113,66 @@ final class MembersActor extends AbstractBehavior<Command> {
                     attributes = new TreeMap<>(described.attributes());
                     return introduce();
                 })
-                .onMessage(GetView.class, get -> answer(get.replyTo()::tell))
-                .onMessage(
-                        Call.class,
-                        call -> answer(
-                                view -> callbacks.execute(() -> call.client().accept(view))))
+                .onMessage(GetView.class, get -> {
+                    asking.add(get.replyTo());
+                    return answer();
+                })
+                .onMessage(Call.class, call -> {
+                    calling.add(call.call());
+                    return answer();
+                })
+                .onMessage(Withdraw.class, withdrawn -> {
+                    calling.remove(withdrawn.call());
+                    withdrawn.call().answer(() -> null);
+                    return this;
+                })
+                .onMessage(Attach.class, attach -> {
+                    handles.add(attach.calls());
+                    attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
+                    return ended.isEmpty() ? this : end(ended);
+                })
+                .onMessage(Receipt.class, receipt -> {
+                    receipts.on(receipt.receipt());
+                    return this;
+                })
+                .onMessage(Ended.class, over -> end(over.reason()))
+                .onMessage(Close.class, close -> Behaviors.stopped())
+                .onSignal(PostStop.class, signal -> {
+                    subscribers.flush();
+                    return end(Members.STOPPED);
+                })
                 .onMessage(Subscribe.class, subscribe -> {
                     getContext().watchWith(subscribe.subscriber(), new SubscriberEnded(subscribe.subscriber()));
                     subscribers.add(subscribe.subscriber());
-                    if (latest != null) {
-                        subscribe.subscriber().tell(latest);
-                    }
+
                     return this;
                 })
-                .onMessage(SubscriberEnded.class, ended -> {
-                    subscribers.remove(ended.subscriber());
+                .onMessage(SubscriberEnded.class, gone -> {
+                    subscribers.remove(gone.subscriber());
                     return this;
                 })
                 .build();
     }
 
-    private Behavior<Command> answer(final Consumer<View> client) {
-        if (latest == null) {
-            waiting.add(client);
-        } else {
-            client.accept(latest);
+    private Behavior<Command> answer() {
+        final View view = latest;
+        if (view != null) {
+            asking.forEach(actor -> actor.tell(view));
+            asking.clear();
+            calling.forEach(call -> call.answer(() -> view));
+            calling.clear();
         }
+        return this;
+    }
+
+    private Behavior<Command> end(final String reason) {
+        user.close();
+        handles.forEach(calls -> calls.stop(reason));
+        if (ended.isEmpty() && latest != null) {
+            // Actors can be answered only with a view: one without quorum or members.
+            latest = new View(latest.ring(), latest.verdict().pending(), new TreeMap<>());
+        }
+        ended = reason;
         return this;
     }
 
@@ -173,7 +226,7 @@ final class MembersActor extends AbstractBehavior<Command> {
     }
 
     private void publish() {
-        if (!isRegular) {
+        if (!isRegular || !ended.isEmpty()) {
             // The parts of a ring that has ended deliver different messages.
             return;
         }
@@ -187,9 +240,8 @@ final class MembersActor extends AbstractBehavior<Command> {
             final View view = new View(configuration.ringId(), configuration.verdict(), members);
             if (!view.equals(latest)) {
                 latest = view;
-                waiting.forEach(client -> client.accept(view));
-                waiting.clear();
-                subscribers.forEach(subscriber -> subscriber.tell(view));
+                answer();
+                subscribers.publish(view);
             }
         });
     }

@@ -100,6 +100,12 @@ public final class ReplicatedStateMachine {
         return new Observe<>(observer);
     }
 
+    /** What the node would send, for the actor that has spawned the replica. */
+    @InternalApi
+    public static <S, C, R> Command<S, C, R> ofNode(final Replicas.Command command) {
+        return new OfNode<>(command);
+    }
+
     record Observe<S, C, R>(Consumer<Observation<S>> observer) implements Command<S, C, R> {}
 
     record CallInOrder<S, C, R>(Series series, C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}

@@ -4,7 +4,6 @@
  */
 package io.totemic.singleton;
 
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.lock.DistributedLock;
 import io.totemic.replicated.Place;
@@ -23,7 +22,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * come, leave or crash. When its node loses the ring or quorum, the instance is stopped. If the node turns out to still
  * have the lock, a new instance is started there, so an instance must keep elsewhere what it cannot lose. A node that
  * leaves stops its instance first and lets another node start the next one; so does a node whose singleton receives
- * {@link HandOver} or is stopped.
+ * {@link HandOver} or is stopped. If the instance is still busy after {@code totemic.replicas.hand-over}, the node
+ * ends without notice, and the others wait as for one that is cut off.
  *
  * <b>Never two at once.</b> In the order of events, this always holds. By the clock, it holds as long as no node is
  * delayed by more than the consensus timeout; {@link DistributedLock} explains the two bounds, and which part of them
@@ -66,7 +66,7 @@ public final class ClusterSingleton {
 
     record InLineAgain<M>() implements Command<M> {}
 
-    record OfNode<M>(Replicas.Command command) implements Command<M> {}
+    record NodeLeaving<M>() implements Command<M> {}
 
     record DepartureOver<M>() implements Command<M> {}
 

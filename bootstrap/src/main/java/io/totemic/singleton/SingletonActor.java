@@ -4,8 +4,8 @@
  */
 package io.totemic.singleton;
 
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.calls.NodeUsers;
 import io.totemic.lock.DistributedLock;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.Place;
@@ -18,20 +18,18 @@ import io.totemic.singleton.ClusterSingleton.InLineAgain;
 import io.totemic.singleton.ClusterSingleton.InstanceEnded;
 import io.totemic.singleton.ClusterSingleton.LockChanged;
 import io.totemic.singleton.ClusterSingleton.LockReceived;
-import io.totemic.singleton.ClusterSingleton.OfNode;
+import io.totemic.singleton.ClusterSingleton.NodeLeaving;
 import io.totemic.singleton.ClusterSingleton.Status;
 import io.totemic.singleton.ClusterSingleton.Tell;
 import io.totemic.singleton.core.Instance;
 import io.totemic.singleton.core.InstanceEffect;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.function.Function;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -47,7 +45,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
 
     private static final Duration IN_LINE_AGAIN_AFTER = Duration.ofSeconds(1);
 
-    /** Maximum time that a leaving node waits until another node may run the instance. */
+    /** After this time, a leaving node waits only for its instance, not for the cluster to take note. */
     private static final Duration DEPARTURE = Duration.ofSeconds(2);
 
     private static final Logger SINGLETON = LoggerFactory.getLogger("totemic.SINGLETON");
@@ -62,9 +60,9 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     private Place token = Place.NONE;
     private long droppedMessages;
     private DistributedLock.State lockState = new DistributedLock.State(Role.SUSPENDED, null, 0);
-    private final Replicas replicas;
-    private final ActorRef<Replicas.Command> ofNode;
-    private final List<CompletableFuture<Done>> awaitingDeparture = new ArrayList<>();
+    private final NodeUsers.User user;
+    private boolean isAwaited;
+    private boolean isDepartureOver;
     private boolean isOutOfLine;
     private boolean isNodeLeaving;
     private boolean isOver;
@@ -78,28 +76,33 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         super(context);
         this.name = name;
         this.behavior = behavior;
-        this.lock = context.spawn(lock, "lock");
+        // A child would stop together with the instance, and pass the lock on while that is still in a step.
+        this.lock = node.spawn(lock, "totemic-singleton-lock");
         // The instance must not run without its lock: this actor stops when the lock actor stops.
         context.watch(this.lock);
         owner = context.messageAdapter(DistributedLock.Event.class, LockReceived::new);
         this.lock.tell(
                 new DistributedLock.Subscribe(context.messageAdapter(DistributedLock.State.class, LockChanged::new)));
         this.lock.tell(new DistributedLock.Acquire(owner));
-        replicas = node.replicas();
-        ofNode = context.messageAdapter(Replicas.Command.class, OfNode::new);
-        replicas.registerSingleton(ofNode);
+        final ActorRef<Command<M>> self = context.getSelf();
+        final Runnable leave = () -> self.tell(new NodeLeaving<>());
+        user = node.replicas().users().add(leave, leave);
     }
 
     @Override
     public Receive<Command<M>> createReceive() {
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
-                .onSignal(PostStop.class, signal -> {
-                    replicas.unregisterSingleton(ofNode);
-                    completeDeparture();
-                    return this;
-                })
+                .onSignal(PostStop.class, signal -> onEnd())
+                .onSignal(PreRestart.class, signal -> onEnd())
                 .build();
+    }
+
+    private Behavior<Command<M>> onEnd() {
+        getContext().unwatch(lock);
+        lock.tell(DistributedLock.stopAfter(Optional.ofNullable(instance)));
+        user.close();
+        return this;
     }
 
     private Behavior<Command<M>> onMessage(final Command<M> message) {
@@ -116,28 +119,23 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
             isNodeLeaving = false;
             isOver = isOutOfLine;
             core.onHandOver(effects);
-        } else if (message instanceof OfNode<M> received && received.command() instanceof Replicas.Depart depart) {
+        } else if (message instanceof NodeLeaving<M>) {
             isNodeLeaving = true;
-            awaitingDeparture.add(depart.gone());
+            isAwaited = true;
             getContext().scheduleOnce(DEPARTURE, getContext().getSelf(), new DepartureOver<>());
             core.onHandOver(effects);
         } else if (message instanceof DepartureOver<M>) {
-            completeDeparture();
+            isDepartureOver = true;
         } else if (message instanceof InLineAgain<M>) {
             lock.tell(new DistributedLock.Acquire(owner));
         } else if (message instanceof GetStatus<M> get) {
             get.replyTo().tell(new Status(core.isRunning(), token, droppedMessages, lockState));
         }
         effects.drainTo(this::apply);
-        if (instance == null && (isOutOfLine || lockState.role() != Role.SERVING)) {
-            completeDeparture();
+        if (isAwaited && instance == null && (isDepartureOver || isOutOfLine || lockState.role() != Role.SERVING)) {
+            user.letGo();
         }
         return isOver ? Behaviors.stopped() : this;
-    }
-
-    private void completeDeparture() {
-        awaitingDeparture.forEach(gone -> gone.complete(Done.getInstance()));
-        awaitingDeparture.clear();
     }
 
     private void onTell(final M message) {
@@ -164,7 +162,8 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         if (effect instanceof InstanceEffect.Start<Place> start) {
             token = start.token();
             SINGLETON.info("{}: starts on this node, token {}", name, token);
-            instance = getContext().spawnAnonymous(behavior.apply(token));
+            // The function of the application runs in the instance, where it may be slow or fail.
+            instance = getContext().spawnAnonymous(Behaviors.setup(own -> behavior.apply(start.token())));
             getContext().watchWith(instance, new InstanceEnded<>());
         } else if (effect instanceof InstanceEffect.Stop<Place>) {
             SINGLETON.info("{}: stops on this node", name);

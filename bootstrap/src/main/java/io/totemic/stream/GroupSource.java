@@ -9,6 +9,7 @@ import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
+import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.MemberEvent;
 import java.util.ArrayDeque;
@@ -65,6 +66,7 @@ final class GroupSource<T>
         private final CompletableFuture<Group<T>> materialized;
         private final Deque<MemberEvent> queue = new ArrayDeque<>();
         private ByteGroup joined;
+        private NodeUsers.User user;
         private long takenBytes;
 
         /** Remains true if there was no memory to queue an event, which is then lost. */
@@ -103,9 +105,17 @@ final class GroupSource<T>
                     materialized.completeExceptionally(failure);
                 }
             });
-            node.whenTerminated()
-                    .whenComplete((done, failure) -> onFailed.invoke(
-                            new IllegalStateException("the node of group " + group + " has ended", failure)));
+            user = node.replicas()
+                    .users()
+                    .onEnd(() ->
+                            onFailed.invoke(new IllegalStateException("the node of group " + group + " has ended")));
+        }
+
+        @Override
+        public void postStop() {
+            if (user != null) {
+                user.close();
+            }
         }
 
         private void onJoined(final ByteGroup byteGroup) {

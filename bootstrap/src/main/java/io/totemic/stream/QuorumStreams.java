@@ -5,13 +5,16 @@
 package io.totemic.stream;
 
 import io.totemic.TotemicNode;
+import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.OverflowStrategy;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** votequorum as a stream. */
@@ -26,8 +29,8 @@ public final class QuorumStreams {
     private QuorumStreams() {}
 
     /**
-     * The current quorum status, then each change of it, without end. A slow stream misses older changes, but never the
-     * latest.
+     * The current quorum status, then each change of it, until the node ends. A slow stream misses older changes, but
+     * never the latest.
      *
      * <p>The materialised value fails if the node could not be started.
      */
@@ -38,6 +41,12 @@ public final class QuorumStreams {
                         BUFFERED,
                         OverflowStrategy.dropHead())
                 .mapMaterializedValue(subscriber -> node.quorum().subscribe(Adapter.toTyped(subscriber)))
-                .map(VoteQuorum.VerdictChanged::status);
+                .map(VoteQuorum.VerdictChanged::status)
+                .viaMat(KillSwitches.single(), Keep.both())
+                .watchTermination((both, done) -> {
+                    final NodeUsers.User user = node.replicas().users().onEnd(both.second()::shutdown);
+                    done.whenComplete((over, failure) -> user.close());
+                    return both.first();
+                });
     }
 }

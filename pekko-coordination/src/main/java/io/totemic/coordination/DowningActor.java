@@ -49,7 +49,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
 
     sealed interface Command {}
 
-    private record Ready(Duration takeoverDelay) implements Command {}
+    private record Ready(Duration takeoverDelay, Throwable failure) implements Command {}
 
     private record Joined(Group<String> group) implements Command {}
 
@@ -71,6 +71,8 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
     private Outsiders core;
     private boolean isQuorate;
     private boolean isTold;
+    private boolean hasStarted;
+    private Throwable startFailure;
 
     static Behavior<Command> create(final TotemicNode node, final ActorSystem system, final Duration stableAfter) {
         return Behaviors.setup(context ->
@@ -90,7 +92,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         self = nameOf(cluster.selfUniqueAddress());
         core = coreFor(TAKEOVER_DELAY_UNKNOWN);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, VerdictReceived::new));
-        context.pipeToSelf(node.takeoverDelay(), (delay, failure) -> new Ready(delay));
+        context.pipeToSelf(node.takeoverDelay(), Ready::new);
         context.pipeToSelf(
                 node.join(
                         GROUP_PREFIX + system.name(),
@@ -114,7 +116,9 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Ready.class, m -> {
-                    core = coreFor(m.takeoverDelay);
+                    startFailure = m.failure;
+                    hasStarted = m.failure == null;
+                    core = coreFor(hasStarted ? m.takeoverDelay : TAKEOVER_DELAY_UNKNOWN);
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
                 })
@@ -128,7 +132,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                     return this;
                 })
                 .onMessage(VerdictReceived.class, m -> {
-                    isQuorate = m.verdict.verdict().isQuorate();
+                    isQuorate = node.replicas().primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
                 })
@@ -159,6 +163,13 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
     }
 
     private Behavior<Command> onLook() {
+        if (hasStarted) {
+            // A reload changes it, and so does the number of nodes.
+            final Duration delay = node.takeoverDelay().toCompletableFuture().getNow(null);
+            core.onTimes(
+                    stableAfter.plus(delay).toNanos(),
+                    stableAfter.plus(delay.multipliedBy(2)).toNanos());
+        }
         tellAddress();
         final TreeMap<String, Outsiders.Member> members = new TreeMap<>();
         final TreeMap<String, Member> known = new TreeMap<>();
@@ -174,6 +185,11 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         }
         nodes.keySet().removeIf(name -> !known.containsKey(name) && !addresses.containsValue(name));
         if (!known.containsKey(self)) {
+            return this;
+        }
+        if (startFailure != null) {
+            LOG.error("Leaving the Pekko cluster: the node of Totemic cannot start: {}", startFailure.getMessage());
+            cluster.down(cluster.selfAddress());
             return this;
         }
         final List<String> due = core.due(members, new TreeSet<>(addresses.values()), System.nanoTime());

@@ -61,6 +61,7 @@ final class ResolverGuard {
             if (attempt instanceof Locks.Held held) {
                 held.whenLost().thenRun(() -> {
                     distrustedUntilNs = System.nanoTime() + stableAfterNs;
+                    held.close();
                     holdPresence();
                 });
             }
@@ -85,7 +86,7 @@ final class ResolverGuard {
                 .thenApply(status -> status.verdict().state() == QuorumVerdict.State.NOT_QUORATE
                         && reached <= status.members().size())
                 .toCompletableFuture()
-                // A node that has terminated does not answer.
+                // A node that is starved may not answer.
                 .completeOnTimeout(false, 1, TimeUnit.SECONDS)
                 .exceptionally(notStarted -> false);
     }

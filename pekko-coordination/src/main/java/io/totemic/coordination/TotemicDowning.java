@@ -23,6 +23,9 @@ import scala.concurrent.duration.FiniteDuration;
  * other over Pekko's own connections has no influence: one node that falsely reports others as unreachable removes
  * nobody.
  *
+ * <p>Quorum means a majority of the nodelist's votes here, whatever the quorum options are, unless {@code totemic {
+ * fencing: external }} is set. A member whose node cannot start leaves the cluster.
+ *
  * <p>If no part has quorum, because half of the nodes fail at once or Totemic's network fails as a whole, each node
  * leaves the cluster, {@code totemic.pekko.downing.stable-after} after the time that a new ring may take: it cannot
  * know whether others continue.

@@ -4,6 +4,7 @@
  */
 package io.totemic.coordination;
 
+import io.totemic.calls.Callbacks;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
 import io.totemic.lock.Locks;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -46,9 +48,11 @@ public final class TotemicLease extends Lease {
 
     private final LeaseSettings settings;
     private final Locks locks;
+    private final Executor callbacks;
     private final Duration timeout;
     private final Optional<ResolverGuard> guard;
     private CompletableFuture<Boolean> acquiring;
+
     private Held held;
     private Consumer<Optional<Throwable>> onLost = reason -> {};
 
@@ -57,6 +61,7 @@ public final class TotemicLease extends Lease {
         this.settings = settings;
         final PekkoNode shared = PekkoNode.get(Adapter.toTyped(system));
         locks = shared.locks();
+        callbacks = Callbacks.of(Adapter.toTyped(system));
         guard = ResolverGuard.guards(system, settings.leaseName())
                 ? Optional.of(new ResolverGuard(system, shared, settings.ownerName()))
                 : Optional.empty();
@@ -90,19 +95,32 @@ public final class TotemicLease extends Lease {
     private synchronized CompletionStage<Boolean> request(final Consumer<Optional<Throwable>> leaseLostCallback) {
         onLost = leaseLostCallback;
         if (held != null) {
-            return CompletableFuture.completedFuture(true);
+            return confirm(held, System.nanoTime() + timeout.toNanos());
         }
-        if (acquiring == null) {
-            // The table answers in time, unless the actor system is terminating.
-            final CompletableFuture<Boolean> result =
-                    new CompletableFuture<Boolean>().orTimeout(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
+        if (acquiring == null || acquiring.isDone()) {
+            final CompletableFuture<Boolean> result = new CompletableFuture<>();
+            final CompletionStage<Attempt> request = locks.acquire(settings.leaseName(), Mode.EXCLUSIVE, timeout);
             acquiring = result;
-            locks.acquire(settings.leaseName(), Mode.EXCLUSIVE, timeout)
-                    .thenAccept(attempt -> onAttempt(attempt, result));
+            final CompletionStage<Boolean> answered = result;
+            // If the caller gives up, or releases the lease meanwhile.
+            answered.whenComplete(
+                    (isGranted, failure) -> request.toCompletableFuture().cancel(false));
+            request.thenAccept(attempt -> onAttempt(attempt, result));
             // The table may have answered already, which has cleared the field.
             return result;
         }
         return acquiring;
+    }
+
+    /** Whether a lock that was granted is still held. While the ring changes, that is not known. */
+    private CompletionStage<Boolean> confirm(final Held granted, final long untilNs) {
+        final boolean isHeld = granted.isHeld();
+        if (isHeld || System.nanoTime() - untilNs > 0) {
+            return CompletableFuture.completedFuture(isHeld);
+        }
+        return CompletableFuture.runAsync(
+                        () -> {}, CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, callbacks))
+                .thenCompose(waited -> confirm(granted, untilNs));
     }
 
     private void onAttempt(final Attempt attempt, final CompletableFuture<Boolean> result) {
@@ -118,7 +136,7 @@ public final class TotemicLease extends Lease {
             held = attempt instanceof Held granted ? granted : null;
         }
         if (attempt instanceof NotHeld refused) {
-            refuse(refused.reason(), result);
+            refuse(refused, result);
         } else if (attempt instanceof Held granted) {
             if (result.complete(true)) {
                 // Only now, because a lease must not be reported as lost before it was granted.
@@ -129,12 +147,12 @@ public final class TotemicLease extends Lease {
         }
     }
 
-    private void refuse(final Reason reason, final CompletableFuture<Boolean> result) {
-        switch (reason) {
+    private void refuse(final NotHeld refused, final CompletableFuture<Boolean> result) {
+        switch (refused.isTakeoverPending() ? Reason.BUSY : refused.reason()) {
             case BUSY -> result.complete(false);
             case NOT_SERVING ->
-                result.completeExceptionally(new LeaseTimeoutException(
-                        "no quorum for lease " + settings.leaseName() + " within " + timeout));
+                result.completeExceptionally(new LeaseTimeoutException("lease " + settings.leaseName()
+                        + " was not granted within " + timeout + ": " + refused.explanation()));
             case FULL -> result.completeExceptionally(new LeaseException("there are too many leases"));
         }
     }

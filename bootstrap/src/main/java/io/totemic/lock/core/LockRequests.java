@@ -44,6 +44,7 @@ public final class LockRequests {
     private LockState state = LockState.FREE;
     private boolean isInForce;
     private boolean isSettled;
+    private boolean isLeaving;
     private long numbers;
 
     /** Adds a request for the lock. Returns the number of the request. */
@@ -80,12 +81,23 @@ public final class LockRequests {
     /** What is known of the lock may be out of date from now on. */
     public void onSuspended(final Effects<LockEffect> out) {
         onAgreeing();
+        suspendHolders(out);
+    }
+
+    private void suspendHolders(final Effects<LockEffect> out) {
         requests.forEach((number, request) -> {
             if (request.stage == Stage.HOLDING) {
                 request.stage = Stage.SUSPENDED;
                 out.add(new LockEffect.TellSuspended(number));
             }
         });
+    }
+
+    /** The node is about to leave: holders are suspended for good, and those that wait make way for other nodes. */
+    public void onLeaving(final Effects<LockEffect> out) {
+        isLeaving = true;
+        suspendHolders(out);
+        compare(out);
     }
 
     /** The state has been in force for so long that all earlier holders have noticed their loss. */
@@ -136,7 +148,11 @@ public final class LockRequests {
         final Owner owner = new Owner(self, number);
         switch (request.stage) {
             case WAITING -> {
-                if (!state.contains(owner)) {
+                if (isLeaving) {
+                    if (state.contains(owner)) {
+                        ask(request, new LockEffect.Ask(number, LockEffect.Request.RELEASE), out);
+                    }
+                } else if (!state.contains(owner)) {
                     ask(request, new LockEffect.Ask(number, LockEffect.Request.ACQUIRE), out);
                 } else if (state.isHeldBy(owner) && isSettled) {
                     hold(number, request, out);
@@ -146,7 +162,7 @@ public final class LockRequests {
                 if (!state.isHeldBy(owner)) {
                     requests.remove(number);
                     out.add(new LockEffect.TellLost(number));
-                } else if (request.stage == Stage.SUSPENDED) {
+                } else if (request.stage == Stage.SUSPENDED && !isLeaving) {
                     // Nobody else has held the lock in between.
                     hold(number, request, out);
                 }

@@ -26,6 +26,8 @@ public sealed interface TableEffect {
         RELEASED,
         /** Others have held the lock for as long as the owner would wait. */
         BUSY,
+        /** Nobody holds the lock, but a lost holder may not have noticed that yet. */
+        TAKEOVER,
         /** The table was not in force for as long as the owner would wait. */
         SUSPENDED_TABLE,
         /** The table has reached its maximum size. */

@@ -66,6 +66,7 @@ public final class TableRequests {
     private boolean isInForce;
     private boolean isAgreeing;
     private boolean isSettling;
+    private boolean isLeaving;
     private long numbers;
 
     /**
@@ -94,13 +95,39 @@ public final class TableRequests {
         }
     }
 
+    /** Withdraws a request whose owner wants to hear no more of it, so that nothing of it waits for quorum. */
+    public void onAbandoned(final long number, final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        if (request != null && request.stage != Stage.OVER) {
+            end(number, Notice.RELEASED, out);
+            compareIfInForce(request.key, out);
+        }
+    }
+
     /** The owner does not wait any longer. Without effect if it has been notified of a grant. */
     public void onPatienceOver(final long number, final Effects<TableEffect> out) {
         final Request request = requests.get(number);
         if (request != null && request.stage == Stage.WAITING) {
-            end(number, isInForce ? Notice.BUSY : Notice.SUSPENDED_TABLE, out);
+            end(number, isInForce ? obstacleOf(number, request) : Notice.SUSPENDED_TABLE, out);
             compareIfInForce(request.key, out);
         }
+    }
+
+    private Notice obstacleOf(final long number, final Request request) {
+        final LockQueue queue = state.queue(request.key);
+        final boolean isUnanswered = queue.indexOf(new Owner(self, number)) < 0 && queue.isFreeFor(request.isShared);
+        return isUnanswered ? Notice.SUSPENDED_TABLE : busyOrTakeover(request);
+    }
+
+    private Notice busyOrTakeover(final Request request) {
+        return state.isUncontested(state.queue(request.key), request.isShared) ? Notice.BUSY : Notice.TAKEOVER;
+    }
+
+    /** The table is about to stop: holders are suspended for good, and nobody waits any longer. */
+    public void onLeaving(final Effects<TableEffect> out) {
+        isLeaving = true;
+        suspend(out);
+        compareAll(out);
     }
 
     /**
@@ -138,12 +165,16 @@ public final class TableRequests {
     public void onSuspended(final Effects<TableEffect> out) {
         isInForce = false;
         isAgreeing = false;
+        suspend(out);
+    }
+
+    private void suspend(final Effects<TableEffect> out) {
         for (final long number : List.copyOf(requests.keySet())) {
             final Request request = requests.get(number);
             if (request.stage == Stage.HOLDING) {
                 request.stage = Stage.SUSPENDED;
                 out.add(new TableEffect.Tell(number, Notice.SUSPENDED, null));
-            } else if (request.stage == Stage.WAITING && !request.isPatient) {
+            } else if (request.stage == Stage.WAITING && (isLeaving || !request.isPatient)) {
                 end(number, Notice.SUSPENDED_TABLE, out);
             }
         }
@@ -190,7 +221,7 @@ public final class TableRequests {
             out.add(new TableEffect.CompareLater());
         } else if (request.stage == Stage.WAITING) {
             if (outcome == Outcome.BUSY || outcome == Outcome.FULL) {
-                end(number, outcome == Outcome.BUSY ? Notice.BUSY : Notice.FULL, out);
+                end(number, outcome == Outcome.BUSY ? busyOrTakeover(request) : Notice.FULL, out);
                 compareIfInForce(request.key, out);
             } else if (request.isInterrupted) {
                 // The request may have been removed again, and that state may have overtaken this answer.
@@ -269,7 +300,7 @@ public final class TableRequests {
                     // A request that was sent twice can be in the queue again after the lock was lost.
                     end(number, Notice.LOST, out);
                     compare(number, queue, index, holders, out);
-                } else if (request.stage == Stage.SUSPENDED) {
+                } else if (request.stage == Stage.SUSPENDED && !isLeaving) {
                     // Nobody else has held the lock in between.
                     hold(number, request, queue, out);
                 } else {

@@ -66,7 +66,7 @@ final class TableRequestsTest {
         final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
         effects();
         requests.onPatienceOver(number, effects);
-        assertThat(effects()).containsExactly(new Tell(number, Notice.BUSY, null));
+        assertThat(effects()).containsExactly(new Tell(number, Notice.SUSPENDED_TABLE, null));
 
         table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
         show();

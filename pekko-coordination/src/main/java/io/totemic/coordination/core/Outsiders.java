@@ -31,8 +31,8 @@ public final class Outsiders {
     public record Member(boolean isUnreachable, boolean hasEnded) {}
 
     private final String self;
-    private final long leaveAfterNs;
-    private final long removeAfterNs;
+    private long leaveAfterNs;
+    private long removeAfterNs;
     private final TreeMap<String, Long> outsideSinceNs = new TreeMap<>();
     private final TreeSet<String> seenOnRing = new TreeSet<>();
     private boolean isQuorate;
@@ -50,6 +50,12 @@ public final class Outsiders {
         this.leaveAfterNs = leaveAfterNs;
         this.removeAfterNs = removeAfterNs;
         notQuorateSinceNs = nowNs;
+    }
+
+    /** The timeouts of the ring may have changed. Whoever is outside already still has the longer of the two times. */
+    public void onTimes(final long newLeaveAfterNs, final long newRemoveAfterNs) {
+        leaveAfterNs = newLeaveAfterNs;
+        removeAfterNs = outsideSinceNs.isEmpty() ? newRemoveAfterNs : Math.max(removeAfterNs, newRemoveAfterNs);
     }
 
     /** Whether this node has quorum. */

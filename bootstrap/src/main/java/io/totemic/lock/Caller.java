@@ -1,0 +1,164 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.calls.PendingCalls;
+import io.totemic.lock.LockTable.Command;
+import io.totemic.lock.LockTable.Event;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.LockTable.Reason;
+import io.totemic.lock.LockTable.Withdraw;
+import io.totemic.protocol.QuorumLease;
+import io.totemic.protocol.RingId;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * One request of code that is no actor. The actor of the table writes here what becomes of it, and never waits for that
+ * code. Whether the lock is held does not even depend on that actor: a grant counts only on the ring on which the table
+ * has confirmed it, and the ring loop itself ends the lease of that ring and the membership of the table.
+ */
+final class Caller {
+    /**
+     * What a table has confirmed a grant under.
+     *
+     * @param isMember whether the table is still in its group
+     */
+    record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember) {
+        boolean isInForce() {
+            return lease.isHeldOn(ring) && isMember.get();
+        }
+    }
+
+    final CompletableFuture<Done> lost = new CompletableFuture<>();
+    final CompletableFuture<Done> suspended = new CompletableFuture<>();
+    final CompletableFuture<Done> released = new CompletableFuture<>();
+    final CompletableFuture<Mode> wanted = new CompletableFuture<>();
+
+    private final ActorRef<Command> table;
+    private final String key;
+    private final PendingCalls calls;
+    private final PendingCalls.Call<Locks.Attempt> call;
+    private final AtomicBoolean isReleased = new AtomicBoolean();
+    private final AtomicInteger grants = new AtomicInteger();
+    private volatile Runnable onChange = () -> {};
+    private volatile boolean isLost;
+
+    /** Null unless the lock is granted. */
+    private volatile Tenure tenure;
+
+    // Used only by the table.
+    private final Set<CompletableFuture<?>> completed = Collections.newSetFromMap(new IdentityHashMap<>(2));
+    private long number;
+
+    Caller(
+            final ActorRef<Command> table,
+            final String key,
+            final PendingCalls calls,
+            final PendingCalls.Call<Locks.Attempt> call) {
+        this.table = table;
+        this.key = key;
+        this.calls = calls;
+        this.call = call;
+    }
+
+    String key() {
+        return key;
+    }
+
+    boolean isHeld() {
+        final Tenure confirmed = tenure;
+        return confirmed != null && !isReleased.get() && !calls.isRefusing() && confirmed.isInForce();
+    }
+
+    /** Which grant this is, counting those after a suspension; 0 while there is none. */
+    int grant() {
+        return tenure == null ? 0 : grants.get();
+    }
+
+    boolean isLost() {
+        return isLost;
+    }
+
+    /** Sets what the table runs after each event, which must only pass the news on. */
+    void onChange(final Runnable action) {
+        onChange = action;
+    }
+
+    /** Releases the lock, or withdraws the request. */
+    void release() {
+        if (!isReleased.getAndSet(true)) {
+            table.tell(new Withdraw(this));
+        }
+    }
+
+    boolean isReleased() {
+        return isReleased.get();
+    }
+
+    // Called by the table.
+
+    long number() {
+        return number;
+    }
+
+    void onAccepted(final long requestNumber) {
+        number = requestNumber;
+    }
+
+    void on(final Event event, final Tenure current) {
+        if (event instanceof LockTable.Granted granted) {
+            final boolean isFirst = grants.incrementAndGet() == 1;
+            tenure = current;
+            if (isFirst) {
+                call.answer(() -> new Locks.Held(this, granted.token()), this::release);
+            }
+        } else if (event instanceof LockTable.NotGranted refused) {
+            call.answer(() -> new Locks.NotHeld(refused.reason(), refused.explanation()));
+        } else if (grants.get() == 0) {
+            call.answer(() -> new Locks.NotHeld(Reason.NOT_SERVING, "the request was withdrawn"));
+        } else if (event instanceof LockTable.Wanted waiting) {
+            complete(wanted, waiting.mode());
+        } else if (event instanceof LockTable.Suspended) {
+            tenure = null;
+            complete(suspended, Done.getInstance());
+        } else {
+            if (event instanceof LockTable.Lost) {
+                revoke();
+            }
+            complete(released, Done.getInstance());
+        }
+        onChange.run();
+    }
+
+    /** A lock that is still granted is so on this ring too. */
+    void confirm(final Tenure current) {
+        if (tenure != null) {
+            tenure = current;
+        }
+    }
+
+    /** The lock will never be held again. */
+    void revoke() {
+        tenure = null;
+        isLost = true;
+        complete(suspended, Done.getInstance());
+        complete(lost, Done.getInstance());
+        onChange.run();
+    }
+
+    /** Each in a task of its own, so that the callbacks of one may wait for another. */
+    private <T> void complete(final CompletableFuture<T> future, final T value) {
+        if (completed.add(future)) {
+            calls.callBack(() -> future.complete(value));
+        }
+    }
+}
