@@ -12,8 +12,11 @@ import io.totemic.config.NodeConfig;
 import io.totemic.discovery.DiscoveredNode;
 import io.totemic.discovery.core.ClusterState;
 import io.totemic.discovery.core.ListedNode;
+import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
-import io.totemic.quorum.FileRosterStore;
+import io.totemic.quorum.RosterFile;
+import io.totemic.quorum.core.Roster;
+import io.totemic.quorum.core.RosterRecord;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +43,9 @@ final class DiscoveredCluster implements DiscoveredNode {
     private final NodeFacade node;
     private final BiFunction<Supplier<TotemicSettings>, Config, CompletionStage<Done>> start;
     private final Supplier<RunningSettings> running;
+
+    /** The roster that {@link #knowsCluster} has found last. */
+    private volatile Optional<Roster> stored = Optional.empty();
 
     /**
      * For a node that is not started yet.
@@ -68,12 +74,13 @@ final class DiscoveredCluster implements DiscoveredNode {
         }
         // Mistakes show now, and not only when DNS has listed the nodes.
         final NodeId any = NodeId.of(1);
-        settings(any, new TreeMap<>(Map.of(any, new ListedNode("127.0.0.1", 1))));
+        settings(any, new TreeMap<>(Map.of(any, new ListedNode("127.0.0.1", 1))), true);
     }
 
-    private TotemicSettings settings(final NodeId self, final SortedMap<NodeId, ListedNode> nodes) {
+    private TotemicSettings settings(
+            final NodeId self, final SortedMap<NodeId, ListedNode> nodes, final boolean isNew) {
         Config first = with(cluster, nodes);
-        if (!first.hasPath(WAIT_FOR_ALL)) {
+        if (isNew && !first.hasPath(WAIT_FOR_ALL)) {
             // A new node does not know whether there is a cluster already. If many new nodes cannot reach it, they must
             // not be quorate beside it. The first proposal in a quorate ring ends this.
             first = first.withValue(WAIT_FOR_ALL, ConfigValueFactory.fromAnyRef(1));
@@ -112,16 +119,26 @@ final class DiscoveredCluster implements DiscoveredNode {
 
     @Override
     public boolean knowsCluster(final NodeId self) {
-        final ClusterConfig config = settings(self, new TreeMap<>(Map.of(self, new ListedNode("127.0.0.1", 1))))
+        final ClusterConfig config = settings(self, new TreeMap<>(Map.of(self, new ListedNode("127.0.0.1", 1))), true)
                 .cluster();
-        return new FileRosterStore(StateDirectory.of(config, self), self, Runnable::run)
-                .load()
-                .isPresent();
+        final RosterFile.Found found = new RosterFile(StateFiles.in(StateDirectory.of(config, self)), self).read();
+        // The roster of a trial run must not stand in for the nodes that a first start waits for.
+        stored = found.record()
+                .map(RosterRecord::agreed)
+                .filter(roster -> !found.identity().cluster().isKnown()
+                        || found.clusterName().equals(config.totem().clusterName()))
+                .filter(roster -> 2 * roster.votes().size() > system.getInt("totemic.discovery.dns.initial-nodes"));
+        return stored.isPresent();
     }
 
     @Override
     public CompletionStage<Done> start(final NodeId self, final SortedMap<NodeId, ListedNode> nodes) {
-        return start.apply(() -> settings(self, nodes), with(cluster, nodes));
+        final TreeMap<NodeId, ListedNode> listed = new TreeMap<>(nodes);
+        // Nodes that have come since must not deny the cluster its quorum before they run.
+        stored.filter(roster -> roster.votes().getOrDefault(self, 0) > 0)
+                .ifPresent(roster -> listed.replaceAll((id, node) ->
+                        new ListedNode(node.address(), roster.votes().getOrDefault(id, 0))));
+        return start.apply(() -> settings(self, listed, stored.isEmpty()), with(cluster, listed));
     }
 
     @Override

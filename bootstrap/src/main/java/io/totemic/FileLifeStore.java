@@ -4,32 +4,26 @@
  */
 package io.totemic;
 
-import io.totemic.membership.DurableFile;
-import io.totemic.protocol.NodeId;
+import io.totemic.membership.FileCondition;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Collection;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores lives in the file {@code lives_<node id>} in the state directory. The first line names the format. Each
- * further line describes one group: the number of the life and the ring sequence in hexadecimal, and the URL-encoded
- * group name.
- */
+/** Keeps a {@link LivesFile} up to date. */
 final class FileLifeStore implements LifeStore {
 
     private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
-    private static final String FORMAT = "totemic lives 1";
+    /** What a damaged file may have said of any group: there was a life, on a ring before all others. */
+    private static final Life UNREADABLE = new Life(1, 1);
 
-    private final DurableFile file;
+    private final LivesFile file;
+    private final Life unlisted;
     private final Executor blocking;
-    private final Map<String, Life> lives = new TreeMap<>();
+    private final SortedMap<String, Life> lives = new ConcurrentSkipListMap<>();
     private long changes;
     private long changesWritten;
 
@@ -38,38 +32,25 @@ final class FileLifeStore implements LifeStore {
      *
      * @param blocking runs the writes
      */
-    FileLifeStore(final Path directory, final NodeId self, final Executor blocking) {
-        file = new DurableFile(directory, "lives_" + self);
+    FileLifeStore(final LivesFile file, final Executor blocking) {
+        this.file = file;
         this.blocking = blocking;
-        read(new String(file.read(), StandardCharsets.UTF_8));
+        final LivesFile.Found found = file.read();
+        lives.putAll(found.lives());
+        unlisted = found.condition() == FileCondition.DAMAGED ? UNREADABLE : Life.NONE;
+        if (found.condition() == FileCondition.DAMAGED) {
+            REPLICA.error("{} is damaged: this node assumes that each replicated state has had a life", file);
+        }
     }
 
-    private void read(final String content) {
-        final String[] lines = content.split("\n", -1);
-        if (content.isEmpty()) {
-            return;
-        }
-        if (!lines[0].equals(FORMAT)) {
-            REPLICA.warn("{} begins with \"{}\", not with \"{}\": it is not read", file, lines[0], FORMAT);
-            return;
-        }
-        for (int i = 1; i < lines.length; i++) {
-            final String[] words = lines[i].split(" ", -1);
-            try {
-                if (words.length == 3) {
-                    lives.put(
-                            URLDecoder.decode(words[2], StandardCharsets.UTF_8),
-                            new Life(Long.parseUnsignedLong(words[0], 16), Long.parseUnsignedLong(words[1], 16)));
-                }
-            } catch (final IllegalArgumentException e) {
-                REPLICA.warn("line {} of {} is not read: {}", i + 1, file, e.getMessage());
-            }
-        }
+    /** The lives of all groups. Does not block. */
+    Collection<Life> all() {
+        return lives.values();
     }
 
     @Override
-    public synchronized Life load(final String group) {
-        return lives.getOrDefault(group, Life.NONE);
+    public Life load(final String group) {
+        return lives.getOrDefault(group, unlisted);
     }
 
     @Override
@@ -92,15 +73,8 @@ final class FileLifeStore implements LifeStore {
             return;
         }
         final long written = changes;
-        final StringBuilder content = new StringBuilder(FORMAT).append('\n');
-        lives.forEach((name, life) -> content.append(Long.toHexString(life.number()))
-                .append(' ')
-                .append(Long.toHexString(life.ringSeq()))
-                .append(' ')
-                .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
-                .append('\n'));
         try {
-            file.write(content.toString().getBytes(StandardCharsets.UTF_8));
+            file.write(lives);
             changesWritten = written;
         } catch (final IOException e) {
             REPLICA.error(

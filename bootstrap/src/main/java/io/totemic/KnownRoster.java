@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.core.RosterRecord;
@@ -37,6 +38,21 @@ final class KnownRoster implements RosterStore {
     public void store(final RosterRecord record, final Runnable onStored) {
         store.store(record, onStored);
         note(record);
+    }
+
+    @Override
+    public Optional<ClusterId> lost() {
+        return store.lost();
+    }
+
+    @Override
+    public boolean hasReplicatedData() {
+        return store.hasReplicatedData();
+    }
+
+    /** The cluster whose editions this node counts. */
+    ClusterId cluster() {
+        return last == null ? ClusterId.NONE : last.identity().cluster();
     }
 
     private void note(final RosterRecord record) {

@@ -5,6 +5,7 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.ClusterId;
 
 /**
  * Persists what a node must remember of its replicas of state machines: that a state existed (its life), and the last
@@ -19,11 +20,17 @@ public interface LifeStore {
      *
      * @param number number of the life; 0 if there was none
      * @param ringSeq sequence number of the last ring on which its state was in force on this node
+     * @param cluster in which that was; {@link ClusterId#NONE} if it had no identity
      */
-    record Life(long number, long ringSeq) {
+    record Life(long number, long ringSeq, ClusterId cluster) {
 
         /** Nothing is stored. */
         public static final Life NONE = new Life(0, 0);
+
+        /** A life in a cluster without an identity. */
+        public Life(final long number, final long ringSeq) {
+            this(number, ringSeq, ClusterId.NONE);
+        }
     }
 
     /** For a node that stores nothing. */

@@ -245,7 +245,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         final ActorRef<Command> own = context.getSelf();
         roster = new KnownRoster(runtime.rosters(), () -> own.tell(new RosterKnown()));
         votequorum = spawn(
-                VoteQuorumActor.create(settings.quorum(), runtime.time(), runtime.expectedVotes(), roster, lease),
+                VoteQuorumActor.create(
+                        settings.quorum(), runtime.time(), runtime.expectedVotes(), roster, lease, runtime.epoch()),
                 "votequorum");
         cpg = spawn(CpgActor.create(self, settings.groups(), runtime.time(), runtime.callbacks()), "cpg");
         reload = spawn(
@@ -346,7 +347,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
     private void tellEdition() {
         membership.tell(new MembershipActor.EditionChanged(
-                roster.editionOf(settings.addresses().keySet())));
+                roster.cluster(), roster.editionOf(settings.addresses().keySet())));
     }
 
     /** This node was away while the cluster changed its nodelist. */
@@ -362,7 +363,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             changeNodes();
             membership.tell(new MembershipActor.SettingsChanged(consensus.onWanted(settings.membership())));
         }
-        membership.tell(new MembershipActor.EditionChanged(found.later().edition()));
+        membership.tell(new MembershipActor.EditionChanged(
+                found.later().cluster(), found.later().edition()));
         return this;
     }
 

@@ -9,13 +9,10 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgMessage;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
-import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFiles;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -121,12 +118,11 @@ public final class Replicas {
     private volatile Runnable onMissing = () -> {};
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
-    void open(final ClusterConfig config, final NodeId self, final Executor blocking) {
-        final Path directory = StateDirectory.of(config, self);
-        lives = new FileLifeStore(directory, self, blocking);
+    void open(final ClusterConfig config, final StateDirectory directory, final Executor blocking) {
+        lives = directory.stored().lives();
         configured = NodeSet.copyOf(
                 config.nodeList().nodes().stream().map(NodeConfig::nodeId).toList());
-        files.mount(new FileDisk(directory.resolve("replicas_" + self), blocking));
+        directory.mount(files, blocking);
     }
 
     /** Sets what to run when replicas cannot decide without absent nodes. */

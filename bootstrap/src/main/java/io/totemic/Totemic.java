@@ -16,14 +16,11 @@ import io.totemic.discovery.DiscoveryActor;
 import io.totemic.discovery.DiscoverySettings;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
-import io.totemic.membership.FileRingIdStore;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.quorum.FileExpectedVotesStore;
-import io.totemic.quorum.FileRosterStore;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.totem.keys.FileKeyStore;
 import io.totemic.totem.link.AeronLinkSettings;
@@ -78,9 +75,6 @@ import scala.util.control.NonFatal;
 public final class Totemic implements Extension, TotemicNode, ApplicationSide {
 
     private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
-
-    /** 1 January 2026. The ring ids of a new cluster start from the time that has elapsed since then. */
-    private static final long FIRST_DAY_MS = 1_767_225_600_000L;
 
     /**
      * The node leaves in the first of these phases. The others wait for the same departure, because a phase times out,
@@ -327,9 +321,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         final NodeId self = totemic.self();
         TotemSettingsLog.log(config.totem());
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
-        final FileRingIdStore store = new FileRingIdStore(
-                StateDirectory.of(config, self), self, blocking, () -> System.currentTimeMillis() - FIRST_DAY_MS);
-        replicas.open(config, self, blocking);
+
         final FileKeyStore keyStore = new FileKeyStore(
                 StateDirectory.of(config, self), config.protection().key(), blocking);
         final NodeSettings settings = protect(
@@ -338,6 +330,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
                 config.protection(),
                 keyStore);
         final AeronLinks aeron = new AeronLinks(linkSettings);
+        final StoredState stored = openState(config, self, aeron, blocking);
         final Links links = around.apply(aeron);
         final RingLoop loop = RingLoop.of(system);
         final Props onLoop = DispatcherSelector.fromConfig(RingLoopDispatcher.PATH);
@@ -349,9 +342,9 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         final NodeRuntime runtime = new NodeRuntime(
                 loop,
                 links,
-                store,
-                new FileExpectedVotesStore(StateDirectory.of(config, self), blocking),
-                new FileRosterStore(StateDirectory.of(config, self), self, blocking),
+                stored.ringIds(),
+                stored.expectedVotes(),
+                stored.rosters(),
                 keyStore,
                 file,
                 new SplittableRandom()::nextLong,
@@ -371,6 +364,22 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         });
         system.systemActorOf(
                 NodeGuardian.create(settings, runtime, protocolActors, terminated), "totemic-node", onLoop);
+    }
+
+    /** After the port is open, so that a node that is started twice is told about that first. */
+    private StoredState openState(
+            final ClusterConfig config, final NodeId self, final Links links, final Executor blocking) {
+        try {
+            final StateDirectory directory = StateDirectory.open(config, self, blocking);
+            final CompletionStage<Done> ended = terminated;
+            ended.whenComplete((done, failure) -> directory.close());
+            system.classicSystem().registerOnTermination(directory::close);
+            replicas.open(config, directory, blocking);
+            return directory.stored();
+        } catch (final RuntimeException unusable) {
+            links.close();
+            throw unusable;
+        }
     }
 
     private void watchHost(final LastWill will, final AeronLinkSettings link, final AeronLinks links) {
@@ -570,9 +579,10 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
      * call on one node changes all: nodes, votes, quorum options, timers and limits. Either all members change at the
      * same place in the order of messages, or none does.
      *
-     * <p>Settings that only a restart can change are refused, and so are changes without quorum, or by which the
-     * members would lose it. A node must be stopped before it is removed. A node that starts later still starts with
-     * its own configuration, which should therefore be changed too; it takes over the running one when it joins.
+     * <p>Settings that only a restart can change are refused, and so are changes of nodes and votes without quorum. If
+     * the members have no quorum by the new nodelist, they are without it until more nodes have started. A node must be
+     * stopped before it is removed. A node that starts later still starts with its own configuration, which should
+     * therefore be changed too; it takes over the running one when it joins.
      *
      * <p>Nodes that were started from a {@code corosync.conf} by {@code totemic node} refuse: reload their files with
      * {@code corosync-cfgtool -R}. No future fails because of {@code config}.

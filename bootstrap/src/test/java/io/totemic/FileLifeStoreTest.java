@@ -6,6 +6,7 @@ package io.totemic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,15 +42,22 @@ final class FileLifeStoreTest {
     }
 
     @Test
-    void shouldPassOverWhatItCannotRead() throws IOException {
-        Files.writeString(directory.resolve("lives_2"), "totemic lives 1\n8 c orders\nnonsense\nx y z\n9 d\n");
-        assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
+    void shouldReadFormatOne() throws IOException {
+        Files.writeString(directory.resolve("lives_2"), "totemic lives 1\n8 c orders\n");
 
-        Files.writeString(directory.resolve("lives_2"), "totemic lives 2\n8 c orders\n");
-        assertThat(store().load("orders")).isEqualTo(LifeStore.Life.NONE);
+        assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
+        assertThat(store().load("other")).isEqualTo(LifeStore.Life.NONE);
+    }
+
+    @Test
+    void shouldAssumeALifeOfEachGroupIfTheFileIsDamaged() throws IOException {
+        Files.writeString(directory.resolve("lives_2"), "totemic lives 1\n8 c orders\nnonsense\n");
+
+        assertThat(store().load("orders")).isNotEqualTo(LifeStore.Life.NONE);
+        assertThat(store().load("other")).isNotEqualTo(LifeStore.Life.NONE);
     }
 
     private FileLifeStore store() {
-        return new FileLifeStore(directory, SELF, waiting::add);
+        return new FileLifeStore(new LivesFile(StateFiles.in(directory), SELF), waiting::add);
     }
 }

@@ -93,7 +93,7 @@ final class StoredMapTest {
     @Test
     void shouldNameAFileOfALaterFormatAndLeaveItAlone() throws Exception {
         final byte[] later = Files.readAllBytes(directory.resolve(FILE));
-        ByteBuffer.wrap(later).putInt(8, 2);
+        ByteBuffer.wrap(later).putInt(8, 3);
         final CRC32C checksum = new CRC32C();
         checksum.update(later, 0, 24);
         ByteBuffer.wrap(later).putInt(24, (int) checksum.getValue());
@@ -102,7 +102,7 @@ final class StoredMapTest {
         final Totemic totemic = start();
         final ReplicatedMap<String, Integer> map = open(totemic);
 
-        assertThatThrownBy(() -> get(map.read())).hasMessageContainingAll(FILE, "its format is 2, must be 1");
+        assertThatThrownBy(() -> get(map.read())).hasMessageContainingAll(FILE, "its format is 3, must be at most 2");
         assertThat(totemic.replicas().areServing()).isFalse();
         assertThat(directory.resolve(FILE)).hasBinaryContent(later);
     }

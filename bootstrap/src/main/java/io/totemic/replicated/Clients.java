@@ -61,6 +61,12 @@ final class Clients<S, R> {
         return isDurable;
     }
 
+    /** Clients see this in place of a state that is not theirs. */
+    void hide(final S initial) {
+        state = initial;
+        place = Place.NONE;
+    }
+
     /** From now on, steps wait for {@link #confirm}. */
     void becomeDurable() {
         isDurable = true;

@@ -5,15 +5,18 @@
 package io.totemic.replicated;
 
 import io.totemic.LifeStore;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.Provenance;
 import io.totemic.replicated.core.Recovered;
+import io.totemic.replicated.core.ReplicaSet;
+import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
 import io.totemic.storage.RecordFile;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +31,7 @@ final class LogReplay<S, C> {
     private final String group;
     private final StateMachine<S, C, ?> machine;
     private final ReplicationSettings<S, C> settings;
-    private ByteBuffer label;
+    private StateLabel label;
     private S state;
     private Version version = Version.UNKNOWN;
     private int replicas;
@@ -46,24 +49,42 @@ final class LogReplay<S, C> {
      * Reads the file.
      *
      * @param life what the node has noted apart from the file
+     * @param stray the file of this group that another node id has left
      * @param isFirst whether this is the first replica of its group since the node was started
      * @throws IllegalStateException if the file is intact, but this build or this state machine does not understand it
      */
-    Loaded<S> read(final RecordFile file, final LifeStore.Life life, final boolean isFirst) {
+    Loaded<S> read(
+            final RecordFile file,
+            final NodeId self,
+            final LifeStore.Life life,
+            final Optional<Path> stray,
+            final boolean isFirst) {
         final RecordFile.Found found;
         try {
-            found = file.read(this::onRecord);
+            found = file.readWithFormat(this::onRecord);
         } catch (final RuntimeException e) {
             throw new IllegalStateException(
                     file + " cannot be used, and is left as it is: " + Objects.requireNonNullElse(e.getMessage(), e),
                     e);
         }
+        final ReplicaSet set = version.isKnown() ? label.set() : ReplicaSet.NONE;
         final Provenance.Origin origin;
-        if (found.condition() == RecordFile.Condition.ABSENT) {
+        if (found.condition() == RecordFile.Condition.ABSENT && stray.isPresent()) {
+            REPLICA.warn("{}: {}", group, Reasons.ofStray(stray.get()));
+            // So that no state begins from nothing beside it.
+            origin = Provenance.Origin.DAMAGED;
+        } else if (found.condition() == RecordFile.Condition.ABSENT) {
             origin = Provenance.Origin.VOLATILE;
         } else if (found.condition() == RecordFile.Condition.DAMAGED) {
             REPLICA.error(
                     "{}: {} is damaged: {}. The state is fetched from the other nodes", group, file, found.detail());
+            origin = Provenance.Origin.DAMAGED;
+        } else if (version.isKnown() && !label.node().orElse(self).equals(self)) {
+            REPLICA.error(
+                    "{}: {} is a copy from node {}. The state is fetched from the other nodes",
+                    group,
+                    file,
+                    label.node().orElseThrow());
             origin = Provenance.Origin.DAMAGED;
         } else if (life.ringSeq() != 0 && RingId.isYounger(life.ringSeq(), version.epoch())) {
             REPLICA.error(
@@ -80,12 +101,15 @@ final class LogReplay<S, C> {
                     "{}: read {}: a snapshot of {} bytes, and {} later steps", group, file, snapshotBytes, entries);
             origin = isFirst ? Provenance.Origin.INTACT : Provenance.Origin.REOPENED;
         }
-        return new Loaded<>(state, new Recovered(version, origin, replicas), file.toString());
+        return new Loaded<>(
+                state,
+                new Recovered(version, origin, version.isKnown() && label.isAdopted() ? 0 : replicas, set),
+                file.toString());
     }
 
-    private void onRecord(final byte[] content) {
+    private void onRecord(final byte[] content, final int format) {
         if (label == null) {
-            label = ByteBuffer.wrap(content);
+            label = StateLabel.decode(content, format);
         } else if (!version.isKnown()) {
             onSnapshot(content);
         } else {
@@ -94,11 +118,10 @@ final class LogReplay<S, C> {
     }
 
     private void onSnapshot(final byte[] snapshot) {
-        version = Version.decode(label);
-        replicas = label.getInt();
-        final String owner = StandardCharsets.UTF_8.decode(label).toString();
-        if (!owner.equals(group)) {
-            throw new IllegalArgumentException("it has the state of " + owner);
+        version = label.version();
+        replicas = label.replicas();
+        if (!label.group().equals(group)) {
+            throw new IllegalArgumentException("it has the state of " + label.group());
         }
         state = settings.states().decode(snapshot);
         snapshotBytes = snapshot.length;

@@ -9,6 +9,8 @@ import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Explains to people why a replica does not serve. */
 final class Reasons {
@@ -25,8 +27,17 @@ final class Reasons {
     private final String group;
     private final NodeSet configured;
     private final int waitingBytesMax;
+    private final Optional<Path> stray;
+    private final Optional<Path> file;
 
-    Reasons(final String group, final NodeSet configured, final int waitingBytesMax) {
+    Reasons(
+            final String group,
+            final NodeSet configured,
+            final int waitingBytesMax,
+            final Optional<Path> stray,
+            final Optional<Path> file) {
+        this.stray = stray;
+        this.file = file;
         this.group = group;
         this.configured = configured;
         this.waitingBytesMax = waitingBytesMax;
@@ -46,10 +57,7 @@ final class Reasons {
     String ofStanding(final Replica core) {
         return switch (core.standing()) {
             case SERVING -> "";
-            case CATCHING_UP ->
-                core.isBesideOlderBuild()
-                        ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
-                        : "the replicas are agreeing on the most recent state, or it is being transferred";
+            case CATCHING_UP -> ofCatchingUp(core);
             case FORGOTTEN -> of(core.shortage());
             case BETWEEN_RINGS -> "ring " + core.ring() + " has ended";
             case SUSPENDED -> {
@@ -62,15 +70,61 @@ final class Reasons {
         };
     }
 
+    private static String ofCatchingUp(final Replica core) {
+        if (core.isAwaitingIdentity()) {
+            return "the state belongs to cluster " + core.replicaSet().cluster()
+                    + ", and the nodes do not agree that this is theirs: start more of them";
+        }
+        return core.isBesideOlderBuild()
+                ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
+                : "the replicas are agreeing on the most recent state, or it is being transferred";
+    }
+
+    /** Why the state of this replica is neither used nor changed, and what an operator can do. */
+    String of(final ReplicaEffect.Disown disowned, final Replica core) {
+        final String state = file.map(Path::toString).orElse("the state in memory");
+        final String remedy = file.map(path ->
+                        "Stop this node. To fetch the state of this cluster, run totemic state set-aside --foreign "
+                                + directoryOf(path)
+                                + "; if the cluster has none and is to use this one, run totemic state adopt "
+                                + directoryOf(path))
+                .orElse("Restart this node");
+        return switch (disowned.misfit()) {
+            case FOREIGN ->
+                state + " belongs to cluster " + core.replicaSet().cluster() + ", but this is cluster "
+                        + disowned.cluster() + ". " + remedy;
+            case UNRELATED -> state + " has nothing to do with the state of the other nodes. " + remedy;
+            case AHEAD -> state + " was in force on a later ring than " + core.ring() + ". Restart this node";
+        };
+    }
+
+    /** What to do about the file that another node id has left where this node has none. */
+    static String ofStray(final Path path) {
+        return path
+                + " was written under another node id, and is not used. If the other nodes do not have this"
+                + " state, stop this node and run totemic state adopt "
+                + directoryOf(path) + "; to drop it, run totemic state set-aside --node-id "
+                + path.getParent().getFileName().toString().replace("replicas_", "") + " " + directoryOf(path);
+    }
+
+    private static Path directoryOf(final Path stateFile) {
+        return stateFile.resolve("../..").normalize();
+    }
+
     /** Why the members do not continue with the state that they have, and what an operator can do. */
     String of(final Shortage shortage) {
         if (shortage == null) {
             return "the ring is changing";
         }
-        final String begin = "; to continue without it, call Replicas.begin(\"" + group + "\") on one node";
+        final String begin = "; to continue without it, call Replicas.begin(\"" + group + "\") on one node"
+                + stray.map(path -> ". " + ofStray(path)).orElse("");
         if (shortage.missingDisks() > 0) {
             return "the state is durable, and needs durable replicas on more than half of the nodes: "
-                    + shortage.missingDisks() + " more";
+                    + shortage.missingDisks() + " more"
+                    + (shortage.absent().isEmpty()
+                            ? ""
+                            : ". " + has(shortage.absent()).replaceFirst("n", "N")
+                                    + " no replica here; if that is for good, change the nodelist");
         }
         if (shortage.isLost() && shortage.isDurable()) {
             return (shortage.forgotten().isEmpty()
@@ -85,7 +139,9 @@ final class Reasons {
                                     + " an older one")
                     + begin;
         }
-        final NodeSet away = configured.minus(shortage.knowing()).minus(shortage.forgotten());
+        final NodeSet away = !shortage.absent().isEmpty()
+                ? shortage.absent()
+                : configured.minus(shortage.knowing()).minus(shortage.forgotten());
         return (shortage.knowing().isEmpty() ? "" : has(shortage.knowing()) + " a state, ")
                 + (shortage.forgotten().isEmpty() ? "" : has(shortage.forgotten()) + " no state since the last start, ")
                 + (away.isEmpty() ? "another replica may have" : has(away) + " no replica here but may have")

@@ -34,6 +34,7 @@ import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
 import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
 import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
@@ -50,9 +51,11 @@ import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.Version;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
@@ -130,7 +133,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         handOver = settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver();
         final NewLife newLife =
                 settings.newLife() == null ? configured.getEnum(NewLife.class, "new-life") : settings.newLife();
-        reasons = new Reasons(group.name(), replicas.configured(), settings.waitingBytesMax());
+        reasons = new Reasons(
+                group.name(),
+                replicas.configured(),
+                settings.waitingBytesMax(),
+                replicas.files().strayOf(group.name()),
+                Optional.ofNullable(loaded).map(found -> Path.of(found.path())));
         final LifeStore.Life stored = lives.load(group.name());
         core = new Replica(
                 group.self(),
@@ -144,6 +152,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         replicas.configured().size() == 1),
                 stored.number(),
                 stored.ringSeq(),
+                stored.cluster(),
                 loaded == null ? null : loaded.recovered());
         report = new ReplicaReport(group.name(), core, reasons, resources);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded.path());
@@ -237,6 +246,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             end(NodeUsers.ENDED);
         } else if (message instanceof EventReceived<S, C, R> received) {
             onTold(received.event());
+        } else if (message instanceof QuorumChanged<S, C, R> changed
+                && changed.status().verdict().isQuorate()
+                && changed.status().ringId() != null) {
+            core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
         } else if (message instanceof ChangeOver<S, C, R> over) {
@@ -372,6 +385,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             hasChanged |= isFirst;
         } else if (event instanceof MemberEvent.Delivered delivered) {
             core.onDelivered(delivered, effects);
+            if (core.standing() != Standing.SERVING) {
+                report.updateReadiness();
+            }
         }
         group.consumed(event);
     }
@@ -540,6 +556,28 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     @Override
+    public void relabel(final ReplicaEffect.Relabel effect) {
+        report.onReplicas(effect.set().nodes(), settings.replicas());
+        if (log != null && clients.isDurable()) {
+            log.label(effect.set());
+        }
+    }
+
+    @Override
+    public void keepFile(final ReplicaEffect.KeepFile effect) {
+        if (log != null) {
+            log.keepFile();
+        }
+    }
+
+    @Override
+    public void disown(final ReplicaEffect.Disown effect) {
+        group.leave();
+        clients.hide(machine.initialState());
+        end(report.onDisowned(effect));
+    }
+
+    @Override
     public void beginLife(final ReplicaEffect.BeginLife effect) {
         report.onNewLife(effect.shortage());
     }
@@ -549,7 +587,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final ActorRef<Command<S, C, R>> self = getContext().getSelf();
         lives.store(
                 group.name(),
-                new LifeStore.Life(effect.life(), effect.ringSeq()),
+                new LifeStore.Life(
+                        effect.life(), effect.ringSeq(), core.replicaSet().cluster()),
                 () -> self.tell(new LifeStored<>(effect.life())));
     }
 
@@ -561,7 +600,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     @Override
     public void standingChanged(final ReplicaEffect.StandingChanged effect) {
         hasChanged = true;
-        report.onStanding(effect.standing());
+        if (ended.isEmpty()) {
+            report.onStanding(effect.standing());
+        }
     }
 
     @Override

@@ -4,8 +4,10 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.replicated.core.Replica;
+import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
 import io.totemic.replicated.core.Standing;
 import java.time.Duration;
@@ -24,6 +26,7 @@ final class ReplicaReport {
     private final StartingReplica.Resources resources;
     private String diskTrouble = "";
     private boolean isSecondary;
+    private NodeSet replicas = NodeSet.EMPTY;
 
     ReplicaReport(
             final String group, final Replica core, final Reasons reasons, final StartingReplica.Resources resources) {
@@ -103,5 +106,24 @@ final class ReplicaReport {
         } else {
             REPLICA.info("{}: leaving in {} ms at most, {}", group, limit.toMillis(), missing);
         }
+    }
+
+    /** These nodes hold the state, which is set to so many replicas, or 0. */
+    void onReplicas(final NodeSet nodes, final int configured) {
+        if (!nodes.equals(replicas) && configured > 0 && nodes.size() > configured) {
+            REPLICA.warn(
+                    "{}: set to {} replicas, but nodes {} have one. All count; correct withReplicas",
+                    group,
+                    configured,
+                    nodes);
+        }
+        replicas = nodes;
+    }
+
+    /** Returns the reason for clients. */
+    String onDisowned(final ReplicaEffect.Disown disowned) {
+        final String reason = reasons.of(disowned, core);
+        REPLICA.error("{}: {}", group, reason);
+        return reason;
     }
 }

@@ -10,6 +10,7 @@ import io.totemic.SerializedPayloads;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
@@ -119,6 +120,8 @@ public final class ReplicatedStateMachine {
     record EventReceived<S, C, R>(MemberEvent event) implements Command<S, C, R> {}
 
     record Sent<S, C, R>(SendResult result) implements Command<S, C, R> {}
+
+    record QuorumChanged<S, C, R>(QuorumStatus status) implements Command<S, C, R> {}
 
     record Gathered<S, C, R>() implements Command<S, C, R> {}
 

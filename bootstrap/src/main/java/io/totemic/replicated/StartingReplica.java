@@ -7,6 +7,7 @@ package io.totemic.replicated;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.CallRead;
@@ -17,6 +18,7 @@ import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
@@ -116,7 +118,12 @@ final class StartingReplica<S, C, R> {
                                 : "it reads its file when the previous replica on this node has ended");
         context.pipeToSelf(
                 turn.submit(file -> new LogReplay<>(group, machine, settings)
-                        .read(file, resources.replicas().lives().load(group), turn.isFirst())),
+                        .read(
+                                file,
+                                node.self(),
+                                resources.replicas().lives().load(group),
+                                resources.replicas().files().strayOf(group),
+                                turn.isFirst())),
                 (found, failure) -> new FileRead<>(turn, found, failure));
     }
 
@@ -134,6 +141,9 @@ final class StartingReplica<S, C, R> {
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         if (message instanceof Joined<S, C, R> joined) {
+            node.quorum()
+                    .subscribe(context.messageAdapter(
+                            VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status())));
             return Behaviors.withTimers(timers -> early.unstashAll(
                     new ReplicaActor<>(context, timers, joined.group(), resources, machine, settings, loaded)));
         }
@@ -142,7 +152,9 @@ final class StartingReplica<S, C, R> {
         }
         if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
-        } else if (message instanceof FileWritten<S, C, R> || message instanceof Sent<S, C, R>) {
+        } else if (message instanceof FileWritten<S, C, R>
+                || message instanceof Sent<S, C, R>
+                || message instanceof QuorumChanged<S, C, R>) {
             // Begun before a supervisor restarted this actor.
             return Behaviors.same();
         } else if (message instanceof ReadLocal<S, C, R> read && isRefusing()) {

@@ -6,13 +6,14 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.PayloadCodec;
+import io.totemic.protocol.NodeId;
 import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.ReplicaSet;
+import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
 import io.totemic.storage.RecordFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * file; so a slow disk falls behind, but does not fill the memory.
  *
  * <pre>
- * record 1   version of the snapshot, replicas i32, name of the group in UTF-8
+ * record 1   a {@link StateLabel}
  * record 2   the snapshot, as the codec of the state has encoded it
  * others     one or more of {@link LogEntry}
  * </pre>
@@ -38,6 +39,8 @@ final class StateLog<S> {
     /** Nodes write their snapshots at so many different lengths, so that a majority continues meanwhile. */
     private static final int STAGGERS = 7;
 
+    private static final String SUPERSEDED = ".superseded";
+
     /** Beyond this, a snapshot is written instead of the entries that wait. */
     private static final int WAITING_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -46,6 +49,7 @@ final class StateLog<S> {
 
     private final RecordFiles.Turn turn;
     private final String group;
+    private final NodeId node;
     private final String path;
     private final PayloadCodec<S> states;
     private final long logBytes;
@@ -53,6 +57,7 @@ final class StateLog<S> {
     private ByteArrayOutputStream waiting = new ByteArrayOutputStream();
     private Version version;
     private int replicas;
+    private ReplicaSet set = ReplicaSet.NONE;
     private long snapshotBytes;
     private long entryBytes;
     private boolean isSnapshotDue = true;
@@ -67,10 +72,11 @@ final class StateLog<S> {
             final String path) {
         this.turn = turn;
         this.group = group.name();
+        node = group.self().node();
         this.path = path;
         states = settings.states();
         logBytes = settings.logBytes();
-        stagger = group.self().node().unsigned() % STAGGERS;
+        stagger = node.unsigned() % STAGGERS;
     }
 
     /** Why the last write has failed; empty if it has not. */
@@ -95,6 +101,28 @@ final class StateLog<S> {
         if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger || waiting.size() > WAITING_BYTES_MAX) {
             startOver();
         }
+    }
+
+    /** The state belongs to this cluster and these nodes. Only a label can say so. */
+    void label(final ReplicaSet now) {
+        if (!now.equals(set)) {
+            set = now;
+            isBehind = true;
+            startOver();
+        }
+    }
+
+    /** The file will be replaced by a state that does not follow from it. */
+    void keepFile() {
+        REPLICA.warn(
+                "{}: the other nodes continue without the state in {}. It is kept with the ending {}",
+                group,
+                path,
+                SUPERSEDED);
+        turn.submit(file -> {
+            file.keepAs(SUPERSEDED);
+            return null;
+        });
     }
 
     /** The next write must be a snapshot: the state does not follow from the file and the entries since. */
@@ -131,13 +159,11 @@ final class StateLog<S> {
     private CompletionStage<Written> writeSnapshot(final S state, final Version ofState) {
         isSnapshotDue = false;
         entryBytes = 0;
-        final byte[] name = group.getBytes(StandardCharsets.UTF_8);
-        final ByteBuffer label = ByteBuffer.allocate(Version.BYTES + Integer.BYTES + name.length);
-        ofState.encode(label).putInt(replicas).put(name);
+        final StateLabel label = StateLabel.of(ofState, replicas, node, set, group);
         return turn.submit(file -> {
             // States are immutable, so the replica continues meanwhile.
             final byte[] snapshot = states.encode(state);
-            file.replace(List.of(label.array(), snapshot));
+            file.replace(label.format(), List.of(label.encode(), snapshot));
             return new Written(ofState, snapshot.length);
         });
     }

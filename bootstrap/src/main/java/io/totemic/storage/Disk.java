@@ -34,6 +34,11 @@ public interface Disk extends Executor {
         void sync() throws IOException;
     }
 
+    /** The unit in which a power failure can tear a write. */
+    default int sectorBytes() {
+        return 512;
+    }
+
     /** Whether there is a file of this name. */
     boolean exists(String name) throws IOException;
 

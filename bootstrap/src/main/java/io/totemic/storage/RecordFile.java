@@ -8,6 +8,7 @@ import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /**
  * A file that grows record by record, and can be replaced as a whole. What a method has written survives a power
@@ -40,13 +41,16 @@ public final class RecordFile {
     /** The file grows by zeros in these steps. A sync within them need not wait for the file system's journal. */
     private static final int GROWTH_BYTES = 64 * 1024;
 
+    private static final int AHEAD_MAX_BYTES = 1024 * 1024;
+
     private final Disk disk;
     private final String name;
     private Disk.File file;
     private RecordFormat format;
     private long endOffset;
     private long sizeBytes;
-    private boolean isDamaged;
+    /** Under which the present file is kept when it is replaced; empty if it is not. */
+    private String keptEnding = "";
 
     /** Refers to this file without opening it. */
     public RecordFile(final Disk disk, final String name) {
@@ -60,19 +64,24 @@ public final class RecordFile {
      * @throws IllegalStateException if the file has the format of a later build
      */
     public Found read(final Consumer<byte[]> records) {
+        return readWithFormat((content, number) -> records.accept(content));
+    }
+
+    /** Like {@link #read}, and passes the number of the file's format with each record. */
+    public Found readWithFormat(final ObjIntConsumer<byte[]> records) {
         Found found;
         try {
             found = disk.exists(name) ? readExisting(records) : new Found(Condition.ABSENT, "");
         } catch (final IOException e) {
             found = new Found(Condition.DAMAGED, e.toString());
         }
-        isDamaged = found.condition() == Condition.DAMAGED;
+        keptEnding = found.condition() == Condition.DAMAGED ? ".damaged" : "";
         return found;
     }
 
-    private Found readExisting(final Consumer<byte[]> records) throws IOException {
+    private Found readExisting(final ObjIntConsumer<byte[]> records) throws IOException {
         try (Disk.File existing = disk.open(name)) {
-            return RecordReader.read(existing, records);
+            return RecordReader.read(existing, disk.sectorBytes(), records);
         }
     }
 
@@ -81,10 +90,16 @@ public final class RecordFile {
      * here or in an earlier process, the kernel may show bytes that it will never write.
      */
     public void append(final byte[] content) throws IOException {
+        final long neededBytes = endOffset + content.length + 2 * RecordFormat.HEADER_BYTES;
+        if (neededBytes > sizeBytes) {
+            growTo(neededBytes);
+            file.sync();
+        }
         write(content);
-        if (endOffset > sizeBytes) {
-            file.write(endOffset, new byte[GROWTH_BYTES]);
-            sizeBytes = endOffset + GROWTH_BYTES;
+        // In advance, so that the next record of this length needs no second sync.
+        final long aheadBytes = Math.min(content.length, AHEAD_MAX_BYTES);
+        if (neededBytes + 2 * aheadBytes > sizeBytes) {
+            growTo(neededBytes + 2 * aheadBytes + GROWTH_BYTES);
         }
         file.sync();
         // Shows that the record was complete, should it be damaged later. Within one sector, which no disk tears.
@@ -96,33 +111,49 @@ public final class RecordFile {
      * files. A damaged file is kept with the ending {@code .damaged}.
      */
     public void replace(final List<byte[]> records) throws IOException {
+        replace(RecordFormat.LATEST, records);
+    }
+
+    /** The same in this format, 1 or 2. */
+    public void replace(final int number, final List<byte[]> records) throws IOException {
         close();
         final String next = name + ".next";
         file = disk.open(next);
         try {
-            fill(records);
+            fill(number, records);
         } catch (final IOException e) {
             // If the volume is full, the node's other files need the space.
             file.truncate(0);
             throw e;
         }
-        if (isDamaged && disk.exists(name)) {
-            disk.rename(name, name + ".damaged");
+        if (!keptEnding.isEmpty() && disk.exists(name)) {
+            disk.rename(name, name + keptEnding);
         }
-        isDamaged = false;
+        keptEnding = "";
         disk.rename(next, name);
         disk.syncDirectory();
-        sizeBytes = endOffset;
     }
 
-    private void fill(final List<byte[]> records) throws IOException {
+    /** The next {@link #replace} keeps the present file with this ending. */
+    public void keepAs(final String ending) {
+        keptEnding = ending;
+    }
+
+    private void growTo(final long lengthBytes) throws IOException {
+        file.write(sizeBytes, new byte[Math.toIntExact(lengthBytes - sizeBytes)]);
+        sizeBytes = lengthBytes;
+    }
+
+    private void fill(final int number, final List<byte[]> records) throws IOException {
         file.truncate(0);
-        format = RecordFormat.of(records);
+        format = RecordFormat.of(number, records);
         file.write(0, format.fileHeader());
         endOffset = RecordFormat.FILE_HEADER_BYTES;
         for (final byte[] content : records) {
             write(content);
         }
+        sizeBytes = endOffset;
+        growTo(endOffset + RecordFormat.HEADER_BYTES);
         file.sync();
     }
 

@@ -7,8 +7,11 @@ package io.totemic.storage;
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,6 +77,17 @@ public final class RecordFiles {
 
     private final CompletableFuture<Disk> disk = new CompletableFuture<>();
     private final Map<String, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
+    private volatile List<Path> strays = List.of();
+
+    /** Sets which files other node ids have left in the state directory. Call it before {@link #mount}. */
+    public void noteStrays(final List<Path> files) {
+        strays = List.copyOf(files);
+    }
+
+    /** The file with this title that another node id has left. */
+    public Optional<Path> strayOf(final String title) {
+        return strays.stream().filter(file -> file.endsWith(nameOf(title))).findFirst();
+    }
 
     /** Sets where the files are. Tasks wait until then. */
     public void mount(final Disk ready) {

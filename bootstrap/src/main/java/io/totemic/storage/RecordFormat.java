@@ -14,9 +14,12 @@ import java.util.zip.CRC32C;
  * The bytes of a {@link RecordFile}. Big-endian; checksums are CRC-32C.
  *
  * <pre>
- * file     "TOTEMLOG", format i32 = 1, synced length i64, salt i32, checksum of these i32; records; zeros
+ * file     "TOTEMLOG", format i32, synced length i64, salt i32, checksum of these i32; records; zeros
  * record   mark i32, length i32, checksum of the content i32, checksum of salt, offset and the last two i32; content
  * </pre>
+ *
+ * <p>In format 2, a record is written only over zeros that are synced, and at least the length of a record's header
+ * remains of them. Its users may also give the records another content than in format 1.
  *
  * <p>Every later format keeps the length of the file's header, and the places of format and checksum in it.
  *
@@ -25,7 +28,8 @@ import java.util.zip.CRC32C;
  */
 record RecordFormat(int number, long syncedBytes, int salt) {
 
-    static final int NUMBER = 1;
+    static final int FIRST = 1;
+    static final int LATEST = 2;
     static final int FILE_HEADER_BYTES = 28;
     static final int HEADER_BYTES = 16;
 
@@ -36,11 +40,11 @@ record RecordFormat(int number, long syncedBytes, int salt) {
     private static final int MARK = 0xD752_4543;
 
     /** For a file that begins with these records. */
-    static RecordFormat of(final List<byte[]> records) {
+    static RecordFormat of(final int number, final List<byte[]> records) {
         final long bytes = records.stream()
                 .mapToLong(record -> HEADER_BYTES + (long) record.length)
                 .sum();
-        return new RecordFormat(NUMBER, FILE_HEADER_BYTES + bytes, checksum(records.get(0)));
+        return new RecordFormat(number, FILE_HEADER_BYTES + bytes, checksum(records.get(0)));
     }
 
     /** Reads the header of a file; empty if it is damaged. */

@@ -38,10 +38,10 @@ final class RecordFileTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The bytes of a file with four records, without the zeros after them. */
+    /** The bytes of a file of format 1 with four records, without the zeros after them. */
     private byte[] written() throws IOException {
         final RecordFile file = file();
-        file.replace(List.of(bytes("label"), bytes("")));
+        file.replace(1, List.of(bytes("label"), bytes("")));
         file.append(bytes("first"));
         file.append(bytes("second"));
         file.close();
@@ -97,6 +97,36 @@ final class RecordFileTest {
     }
 
     @Test
+    void shouldTellDamageToTheLastRecordFromATornWrite() throws IOException {
+        final RecordFile file = file();
+        file.replace(List.of(bytes("label")));
+        final byte[] before = onDisk();
+        file.append(bytes("last".repeat(300)));
+        file.close();
+        // The power has failed before the header said that the record is synced.
+        final byte[] whole = onDisk();
+        System.arraycopy(before, 0, whole, 0, RecordFormat.FILE_HEADER_BYTES);
+        final int start = before.length - RecordFormat.HEADER_BYTES;
+        final int end = before.length + 1200;
+        assertThat(read(whole).condition()).isEqualTo(Condition.INTACT);
+
+        for (int offset = start; offset < end; offset += 7) {
+            final byte[] flipped = whole.clone();
+            flipped[offset] ^= 1;
+            assertThat(read(flipped).condition()).as("bit of byte %d", offset).isEqualTo(Condition.DAMAGED);
+            assertThat(read(Arrays.copyOf(whole, offset)).condition())
+                    .as("cut at %d", offset)
+                    .isEqualTo(Condition.DAMAGED);
+        }
+        for (int sector = 0; sector < end; sector += 512) {
+            final byte[] torn = whole.clone();
+            Arrays.fill(torn, Math.max(start, sector), sector + 512, (byte) 0);
+            assertThat(read(torn).condition()).isEqualTo(sector == 0 ? Condition.INTACT : Condition.TORN);
+            assertThat(records).containsExactly("label");
+        }
+    }
+
+    @Test
     void shouldNotTakeAnIncompleteSnapshotForATornWrite() throws IOException {
         assertThat(read(Arrays.copyOf(written(), 50)))
                 .isEqualTo(
@@ -135,8 +165,8 @@ final class RecordFileTest {
 
     @Test
     void shouldRefuseTheFormatOfALaterBuild() {
-        assertThatThrownBy(() -> read(new RecordFormat(2, 0, 0).fileHeader()))
-                .hasMessageContaining("format is 2, must be 1");
+        assertThatThrownBy(() -> read(new RecordFormat(3, 0, 0).fileHeader()))
+                .hasMessageContaining("format is 3, must be at most 2");
     }
 
     @Test

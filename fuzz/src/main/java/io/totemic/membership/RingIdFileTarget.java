@@ -44,7 +44,8 @@ public final class RingIdFileTarget implements FuzzTarget {
     @Override
     public boolean decode(final byte[] input) throws IOException {
         Files.write(file, input);
-        final boolean isSequence = input.length >= Long.BYTES;
+        final boolean isSequence =
+                FileRingIdStore.fileOf(StateFiles.in(file.getParent()), NODE).condition() != FileCondition.DAMAGED;
         Expect.that(
                 store.load()
                         == (isSequence
@@ -52,7 +53,7 @@ public final class RingIdFileTarget implements FuzzTarget {
                                         .order(ByteOrder.LITTLE_ENDIAN)
                                         .getLong()
                                 : TIME_OF_DAY_MS),
-                "a file is a sequence if it is long enough for one");
+                "a file is a sequence unless it is damaged");
         return isSequence;
     }
 

@@ -9,7 +9,6 @@ import io.totemic.protocol.RingId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -17,8 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The file {@code ringid_<node id>} in the state directory: 8 bytes, little-endian, mode 0600, as in Corosync, but
- * replaced atomically.
+ * The file {@code ringid_<node id>} in the state directory: a {@link CheckedFile} that begins with Corosync's 8 bytes.
  *
  * <p>Differs from Corosync: without a file, the sequence starts at the time of day instead of 0. Otherwise a node that
  * has lost its disk, and meets only nodes that know none of its rings, could reuse the id of a ring on which others
@@ -26,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 public final class FileRingIdStore implements RingIdStore {
 
-    private final DurableFile file;
+    private final CheckedFile file;
     private final Executor blocking;
     private final LongSupplier timeOfDayMs;
     private boolean isWritten;
@@ -42,9 +40,7 @@ public final class FileRingIdStore implements RingIdStore {
      */
     public FileRingIdStore(
             final Path directory, final NodeId node, final Executor blocking, final LongSupplier timeOfDayMs) {
-        this.timeOfDayMs = timeOfDayMs;
-        this.blocking = blocking;
-        file = new DurableFile(directory, "ringid_" + node);
+        this(StateFiles.in(directory), node, blocking, timeOfDayMs);
         try {
             Files.createDirectories(directory);
         } catch (final IOException e) {
@@ -52,12 +48,22 @@ public final class FileRingIdStore implements RingIdStore {
         }
     }
 
+    /** The same among these files. */
+    public FileRingIdStore(
+            final StateFiles files, final NodeId node, final Executor blocking, final LongSupplier timeOfDayMs) {
+        this.timeOfDayMs = timeOfDayMs;
+        this.blocking = blocking;
+        file = fileOf(files, node);
+    }
+
+    /** The file of this node. */
+    public static CheckedFile fileOf(final StateFiles files, final NodeId node) {
+        return new CheckedFile(files, "ringid_" + node, Long.BYTES);
+    }
+
     @Override
     public long load() {
-        final byte[] bytes = file.read();
-        return bytes.length < Long.BYTES
-                ? timeOfDayMs.getAsLong()
-                : ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong();
+        return file.read().map(ByteBuffer::getLong).orElseGet(timeOfDayMs::getAsLong);
     }
 
     @Override
@@ -79,9 +85,7 @@ public final class FileRingIdStore implements RingIdStore {
         if (isWritten && !RingId.isYounger(seq, written)) {
             return;
         }
-        final byte[] content = new byte[Long.BYTES];
-        ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).putLong(seq);
-        file.write(content);
+        file.write(content -> content.putLong(seq));
         written = seq;
         isWritten = true;
     }

@@ -12,6 +12,7 @@ import io.totemic.membership.core.MembershipSettings;
 import io.totemic.membership.core.SealReport;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Alarm;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
@@ -87,7 +88,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     public record NodelistReceived(Nodelist message) implements Command {}
 
     /** This node has the edition of the nodelist with this number, which the cluster has agreed on. */
-    public record EditionChanged(long number) implements Command {}
+    public record EditionChanged(ClusterId cluster, long number) implements Command {}
 
     /** Send later editions of the nodelist to {@code adopter} when other nodes have them. */
     public record Adopt(ActorRef<LaterNodelist> adopter) implements Command {}
@@ -98,7 +99,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      * @param edition its number
      * @param nodes all its nodes, this one included
      */
-    public record LaterNodelist(long edition, List<Nodelist.Entry> nodes) implements ProtocolMessage {}
+    public record LaterNodelist(ClusterId cluster, long edition, List<Nodelist.Entry> nodes)
+            implements ProtocolMessage {}
 
     /** The configuration was reloaded. The node itself remains the same. */
     public record SettingsChanged(MembershipSettings settings) implements Command {}
@@ -223,7 +225,9 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                         m -> step(MembershipInput.NODELIST, () -> fsm.onNodelist(m.message(), time.nowNs(), effects)))
                 .onMessage(
                         EditionChanged.class,
-                        m -> step(MembershipInput.EDITION, () -> fsm.onEdition(m.number(), time.nowNs(), effects)))
+                        m -> step(
+                                MembershipInput.EDITION,
+                                () -> fsm.onEdition(m.cluster(), m.number(), time.nowNs(), effects)))
                 .onMessage(Adopt.class, m -> {
                     adopter = m.adopter();
                     return this;
@@ -322,12 +326,12 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     @Override
     public void sendNodelist(final MembershipEffect.SendNodelist effect) {
-        frames.sendNodelist(effect.target(), effect.edition(), effect.isQuestion());
+        frames.sendNodelist(effect.target(), effect.cluster(), effect.edition(), effect.isQuestion());
     }
 
     @Override
     public void adoptNodelist(final MembershipEffect.AdoptNodelist effect) {
-        adopter.tell(new LaterNodelist(effect.edition(), effect.nodes()));
+        adopter.tell(new LaterNodelist(effect.cluster(), effect.edition(), effect.nodes()));
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -26,7 +27,7 @@ public interface MembershipFrames {
      * @param edition its number
      * @param isQuestion whether to ask for a later one instead; then the nodes are left out
      */
-    void sendNodelist(NodeId target, long edition, boolean isQuestion);
+    void sendNodelist(NodeId target, ClusterId cluster, long edition, boolean isQuestion);
 
     /** Sends to one node. If {@code target} is this node, it receives the token in the next turn of the loop. */
     void sendCommitToken(NodeId target, CommitToken token);

@@ -37,6 +37,12 @@ public enum Capability {
     /** Replicas of a durable state report where their state comes from, and what is on their disks. */
     DURABLE_STATE(6),
 
+    /** The cluster has an identity, files have a say in quorum, and replicas are counted as nodes of the roster. */
+    CLUSTER_IDENTITY(7),
+
+    /** Members tell each other the {@code config_version} of their files. */
+    CONFIG_VERSIONS(8),
+
     /** Replicas apply no request that is delivered while they agree, so that its sender can keep an order. */
     ORDERED_REQUESTS(10),
 

@@ -19,6 +19,8 @@ import java.util.Set;
  * @param explanation why the decision was reached; while it is pending, the explanation of the previous one
  * @param nodes all nodes seen since the start, in ascending order
  * @param modes the options that are enabled on this node
+ * @param roster the identity and the nodes of the cluster
+ * @param notices for the operator: where this node counts by something other than its file, and what to do
  */
 public record QuorumStatus(
         QuorumVerdict verdict,
@@ -26,7 +28,9 @@ public record QuorumStatus(
         NodeSet members,
         QuorumExplanation explanation,
         List<Node> nodes,
-        Set<Mode> modes) {
+        Set<Mode> modes,
+        AgreedRoster roster,
+        List<String> notices) {
 
     /** Quorum options. Source: votequorum(5). */
     public enum Mode {
@@ -116,11 +120,23 @@ public record QuorumStatus(
         Objects.requireNonNull(verdict, "verdict");
         Objects.requireNonNull(explanation, "explanation");
         nodes = List.copyOf(nodes);
+        notices = List.copyOf(notices);
         modes = Collections.unmodifiableSet(modes.isEmpty() ? EnumSet.noneOf(Mode.class) : EnumSet.copyOf(modes));
+    }
+
+    /** A status without a roster and notices. */
+    public QuorumStatus(
+            final QuorumVerdict verdict,
+            final RingId ringId,
+            final NodeSet members,
+            final QuorumExplanation explanation,
+            final List<Node> nodes,
+            final Set<Mode> modes) {
+        this(verdict, ringId, members, explanation, nodes, modes, AgreedRoster.NONE, List.of());
     }
 
     /** This status, with the decision pending until the next configuration is synchronised. */
     public QuorumStatus pending() {
-        return new QuorumStatus(verdict.pending(), ringId, members, explanation, nodes, modes);
+        return new QuorumStatus(verdict.pending(), ringId, members, explanation, nodes, modes, roster, notices);
     }
 }

@@ -31,4 +31,9 @@ public interface ExpectedVotesStore {
 
     /** Stores {@code votes} asynchronously. A failure is only logged; the stored value is then too low. */
     void store(int votes);
+
+    /** Whether a value was stored, and is lost. Called once, before the node starts. */
+    default boolean isDamaged() {
+        return false;
+    }
 }

@@ -4,62 +4,63 @@
  */
 package io.totemic.quorum;
 
-import io.totemic.membership.DurableFile;
+import io.totemic.membership.CheckedFile;
+import io.totemic.membership.FileCondition;
+import io.totemic.membership.StateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code ev_tracking} in the state directory: 4 bytes, little-endian, as in Corosync.
+ * The file {@code ev_tracking} in the state directory: a {@link CheckedFile} that begins with Corosync's 4 bytes.
  *
  * <p>Differs from Corosync, which closes the file before it writes, so that nothing is stored.
  */
 public final class FileExpectedVotesStore implements ExpectedVotesStore {
-
     private static final Logger VOTEQ = LoggerFactory.getLogger("totemic.VOTEQ");
 
-    private final DurableFile file;
+    private final CheckedFile file;
     private final Executor blocking;
-    private int written;
+    private volatile int latest;
 
     /**
-     * Creates a store in {@code directory}, which must exist.
+     * Creates a store among these files.
      *
      * @param blocking executes the writes
      */
-    public FileExpectedVotesStore(final Path directory, final Executor blocking) {
-        file = new DurableFile(directory, "ev_tracking");
+    public FileExpectedVotesStore(final StateFiles files, final Executor blocking) {
+        file = fileOf(files);
         this.blocking = blocking;
+    }
+
+    /** The file of the expected votes. */
+    public static CheckedFile fileOf(final StateFiles files) {
+        return new CheckedFile(files, "ev_tracking", Integer.BYTES);
     }
 
     @Override
     public int load() {
-        final byte[] bytes = file.read();
-        return bytes.length < Integer.BYTES
-                ? 0
-                : Math.max(
-                        0, ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt());
+        return Math.max(0, file.read().map(ByteBuffer::getInt).orElse(0));
+    }
+
+    @Override
+    public boolean isDamaged() {
+        return file.condition() == FileCondition.DAMAGED;
     }
 
     @Override
     public void store(final int votes) {
-        blocking.execute(() -> write(votes));
+        latest = votes;
+        blocking.execute(this::writeLatest);
     }
 
-    /** Writes may be executed out of order. A late one must not replace a higher number on disk. */
-    private synchronized void write(final int votes) {
-        if (votes <= written) {
-            return;
-        }
+    /** Writes may run out of order, so each writes the latest number. */
+    private synchronized void writeLatest() {
+        final int votes = latest;
         try {
-            final byte[] content = new byte[Integer.BYTES];
-            ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).putInt(votes);
-            file.write(content);
-            written = votes;
+            file.write(content -> content.putInt(votes));
         } catch (final IOException e) {
             VOTEQ.error("expected votes {} cannot be stored in {}: {}", votes, file, e.getMessage());
         }

@@ -4,47 +4,83 @@
  */
 package io.totemic.quorum;
 
-import io.totemic.membership.DurableFile;
-import io.totemic.protocol.NodeId;
+import io.totemic.membership.FileCondition;
+import io.totemic.protocol.ClusterId;
+import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.RosterRecord;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file {@code roster_<node id>} in the state directory. */
+/** Keeps a {@link RosterFile} up to date. */
 public final class FileRosterStore implements RosterStore {
-
     private static final Logger VOTEQ = LoggerFactory.getLogger("totemic.VOTEQ");
 
-    private final DurableFile file;
+    private final RosterFile file;
+    private final String clusterName;
     private final Executor blocking;
+    private final BooleanSupplier hasReplicatedData;
+    private final RosterFile.Found found;
+    private final Optional<ClusterId> lost;
     private volatile RosterRecord last;
+    private Identity written;
 
     /**
-     * Creates a store in {@code directory}, which must exist.
+     * Reads the file.
      *
+     * @param clusterName the name in this node's configuration
      * @param blocking executes the writes
      */
-    public FileRosterStore(final Path directory, final NodeId self, final Executor blocking) {
-        file = new DurableFile(directory, "roster_" + self);
+    public FileRosterStore(
+            final RosterFile file,
+            final String clusterName,
+            final Executor blocking,
+            final BooleanSupplier hasReplicatedData) {
+        this.file = file;
+        this.clusterName = clusterName;
         this.blocking = blocking;
+        this.hasReplicatedData = hasReplicatedData;
+        found = file.read();
+        lost = found.condition() == FileCondition.DAMAGED
+                ? Optional.of(new ClusterId(
+                        file.marker().read().map(ByteBuffer::getLong).orElse(0L)))
+                : Optional.empty();
+        final Identity stored = found.identity();
+        written = stored.cluster().isKnown() && !found.clusterName().equals(clusterName) ? stored.renamed() : stored;
     }
 
     @Override
-    public Optional<RosterRecord> load() {
-        final byte[] content = file.read();
-        if (content.length == 0) {
-            return Optional.empty();
-        }
-        final Optional<RosterRecord> stored = RosterRecord.decode(content);
-        if (stored.isEmpty()) {
+    public synchronized Optional<RosterRecord> load() {
+        if (lost.isPresent()) {
             VOTEQ.error(
-                    "{} is damaged, and ignored: this node does not know which nodes the cluster has agreed on", file);
+                    "{} {}, and ignored: this node does not know which nodes the cluster has agreed on",
+                    file,
+                    found.damage());
+        } else if (written.isRenamed()) {
+            VOTEQ.warn(
+                    "{} was written in cluster {} under the name '{}', not '{}'. It counts only if most nodes"
+                            + " have that cluster's state",
+                    file,
+                    written.cluster(),
+                    found.clusterName(),
+                    clusterName);
         }
-        return stored;
+        return found.record().map(record -> record.of(written));
+    }
+
+    @Override
+    public Optional<ClusterId> lost() {
+        return lost;
+    }
+
+    @Override
+    public boolean hasReplicatedData() {
+        return hasReplicatedData.getAsBoolean();
     }
 
     @Override
@@ -58,11 +94,36 @@ public final class FileRosterStore implements RosterStore {
         if (!record.equals(last)) {
             return;
         }
+        final Identity identity = record.identity();
         try {
-            file.write(record.encode());
+            if (written.isSettled() && !written.cluster().equals(identity.cluster())) {
+                keepForeign(identity.cluster());
+            } else if (written.isRenamed() && !identity.isRenamed()) {
+                VOTEQ.warn(
+                        "Cluster {} was renamed from '{}' to '{}'",
+                        identity.cluster(),
+                        found.clusterName(),
+                        clusterName);
+            }
+            file.write(record, identity.isRenamed() ? found.clusterName() : clusterName);
+            written = identity;
             onStored.run();
-        } catch (final IOException e) {
+        } catch (final IOException | UncheckedIOException e) {
             VOTEQ.error("the nodes of the cluster cannot be stored in {}: {}", file, e.getMessage());
         }
+    }
+
+    private void keepForeign(final ClusterId cluster) throws IOException {
+        final String aside = file.name() + ".of-" + written.cluster();
+        final Optional<byte[]> content = file.files().read(file.name());
+        if (content.isPresent()) {
+            file.files().write(aside, content.get());
+        }
+        VOTEQ.warn(
+                "{} belongs to cluster {}, but this is cluster {}. It is set aside as {}",
+                file,
+                written.cluster(),
+                cluster,
+                aside);
     }
 }

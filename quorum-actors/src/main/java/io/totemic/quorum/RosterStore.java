@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.core.RosterRecord;
 import java.util.Optional;
 
@@ -31,4 +32,14 @@ public interface RosterStore {
      * cannot be written, or has been replaced meanwhile.
      */
     void store(RosterRecord record, Runnable onStored);
+
+    /** If a record was stored and is lost: its cluster, or {@link ClusterId#NONE}. Called after {@link #load}. */
+    default Optional<ClusterId> lost() {
+        return Optional.empty();
+    }
+
+    /** Whether this node has the state of a map or another state machine, on disk or in memory. Does not block. */
+    default boolean hasReplicatedData() {
+        return false;
+    }
 }

@@ -5,6 +5,7 @@
 package io.totemic.quorum;
 
 import io.totemic.protocol.Alarm;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
@@ -17,6 +18,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.quorum.core.LeaseStart;
+import io.totemic.quorum.core.NodeMemory;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.QuorumMessage.Parameter;
 import io.totemic.quorum.core.RingContinuity;
@@ -71,6 +73,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private boolean wasQuorate;
     private boolean isLeaving;
     private String lastSentence = "";
+    private List<String> lastNotices = List.of();
+    private ClusterId lastCluster = ClusterId.NONE;
     private NodeSet lastLeft = NodeSet.EMPTY;
     private final RingContinuity continuity = new RingContinuity();
     private boolean hasLease;
@@ -83,14 +87,16 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             final RingTime time,
             final ExpectedVotesStore store,
             final RosterStore rosters,
-            final LeaseTerm lease) {
+            final LeaseTerm lease,
+            final long randomBits) {
         return Behaviors.setup(context -> new VoteQuorumActor(
                 context,
                 settings.modes().isTrackingExpectedVotes() ? settings.tracking(store.load()) : settings,
                 time,
                 store,
                 rosters,
-                lease));
+                lease,
+                randomBits));
     }
 
     private VoteQuorumActor(
@@ -99,18 +105,24 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             final RingTime time,
             final ExpectedVotesStore store,
             final RosterStore rosters,
-            final LeaseTerm lease) {
+            final LeaseTerm lease,
+            final long randomBits) {
         super(context);
         this.lease = lease;
         this.rosters = rosters;
         final Optional<RosterRecord> stored = settings.hasProvider() ? rosters.load() : Optional.empty();
-        stored.filter(known -> !known.agreed().equals(settings.roster()))
-                .ifPresent(known -> VOTEQ.warn(
-                        "The configuration file has {}, but the cluster has agreed on {}. This counts until all members"
-                                + " have the new file",
-                        settings.roster(),
-                        known.agreed()));
-        core = new RingTally(settings, stored);
+
+        final boolean isDamaged =
+                rosters.lost().isPresent() || (settings.modes().isTrackingExpectedVotes() && store.isDamaged());
+        core = new RingTally(
+                settings,
+                new NodeMemory(
+                        stored,
+                        isDamaged,
+                        rosters.lost().orElse(ClusterId.NONE),
+                        randomBits,
+                        rosters::hasReplicatedData));
+
         this.time = time;
         updateLease(core.status());
         this.store = store;
@@ -312,6 +324,16 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         if (!sentence.equals(lastSentence)) {
             lastSentence = sentence;
             VOTEQ.info("{}", sentence);
+        }
+        status.notices().stream()
+                .filter(notice -> !lastNotices.contains(notice))
+                .forEach(VOTEQ::warn);
+        lastNotices = status.notices();
+        if (status.verdict().isQuorate()
+                && status.roster().cluster().isKnown()
+                && !status.roster().cluster().equals(lastCluster)) {
+            lastCluster = status.roster().cluster();
+            VOTEQ.info("The identity of this cluster is {}", lastCluster);
         }
         if (status.verdict().isQuorate() != wasQuorate) {
             wasQuorate = status.verdict().isQuorate();

@@ -70,7 +70,7 @@ class VoteQuorumActorTest {
     private final StoppedTime time = new StoppedTime();
     private final LeaseTerm lease = new LeaseTerm(time::nowNs);
     private final BehaviorTestKit<ProtocolMessage> actor = BehaviorTestKit.create(VoteQuorumActor.create(
-            settings(SELF, TallyModes.PLAIN), time, ExpectedVotesStore.NONE, RosterStore.NONE, lease));
+            settings(SELF, TallyModes.PLAIN), time, ExpectedVotesStore.NONE, RosterStore.NONE, lease, 0));
 
     /** A clock that stands still and whose alarms never fire. */
     private static final class StoppedTime implements RingTime {

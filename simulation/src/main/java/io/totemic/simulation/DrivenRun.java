@@ -170,6 +170,12 @@ public final class DrivenRun {
         }
     }
 
+    /** The host of this node. The first call must come before the node's first start. */
+    public SimulatedHost host(final NodeId node) {
+        trace.quorum().rostersChange();
+        return nodes.host(node, settings.cluster(), () -> actors.get(node).totemic());
+    }
+
     /** Changes a byte in each file of the durable replicas of this node. */
     public void damageDurableState(final NodeId node) {
         nodes.replicaFiles(node).damage();

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -80,6 +81,22 @@ final class SimulatedDirectory {
         syncedNames.clear();
     }
 
+    /** The files as programs see them. */
+    SortedMap<String, byte[]> copy() {
+        final TreeMap<String, byte[]> copy = new TreeMap<>();
+        names.forEach((name, content) -> copy.put(name, content.cached.clone()));
+        return copy;
+    }
+
+    /** Adds a file that is wholly on the medium. */
+    void put(final String name, final byte[] bytes) {
+        final Content content = new Content();
+        content.cached = bytes.clone();
+        content.synced = bytes.clone();
+        names.put(name, content);
+        syncedNames.put(name, content);
+    }
+
     /** Whether syncs fail from now on. As in Linux, the sectors of a sync that has failed are never written. */
     void fail(final boolean isNowFailing) {
         isFailing = isNowFailing;
@@ -148,6 +165,11 @@ final class SimulatedDirectory {
                     }
                 });
             }
+        }
+
+        @Override
+        public int sectorBytes() {
+            return SECTOR_BYTES;
         }
 
         @Override

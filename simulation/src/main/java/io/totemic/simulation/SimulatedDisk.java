@@ -5,6 +5,7 @@
 package io.totemic.simulation;
 
 import io.totemic.LifeStore;
+import io.totemic.StoredState;
 import io.totemic.membership.RingIdStore;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.ExpectedVotesStore;
@@ -15,6 +16,7 @@ import io.totemic.storage.Disk;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -98,9 +100,9 @@ final class SimulatedDisk {
         replicas.fail(false);
     }
 
-    /** Opens the files for one incarnation; {@code onWritten} is run after each write of a ring id. */
-    Mount mount(final Runnable onWritten) {
-        return new Mount(onWritten);
+    /** Opens the files for one incarnation. */
+    Mount mount() {
+        return new Mount();
     }
 
     private long tookNs() {
@@ -115,14 +117,31 @@ final class SimulatedDisk {
     }
 
     /** The files as one incarnation has them open. When they are closed, pending writes are lost. */
-    final class Mount implements RingIdStore {
-        private final Runnable onWritten;
+    final class Mount implements RingIdStore, Executor {
+        private Runnable onWritten = () -> {};
         private final SimulatedDirectory.Access replicaFiles = replicas.new Access();
         private boolean isClosed;
         private RosterRecord lastRoster;
 
-        private Mount(final Runnable onWritten) {
-            this.onWritten = onWritten;
+        /** Sets what is run after each write that the ring loop waits for. */
+        void onWritten(final Runnable task) {
+            onWritten = task;
+        }
+
+        /** The files as values, for a node without a {@link SimulatedHost}. */
+        StoredState stored() {
+            return new StoredState(this, expectedVotes(), rosters(), lives());
+        }
+
+        /** Runs the write of a small file when the disk gets to it. */
+        @Override
+        public void execute(final Runnable write) {
+            scheduling.schedule(tookNs(), () -> {
+                if (!isClosed) {
+                    write.run();
+                    onWritten.run();
+                }
+            });
         }
 
         void close() {
@@ -158,6 +177,11 @@ final class SimulatedDisk {
         RosterStore rosters() {
             return new RosterStore() {
                 @Override
+                public boolean hasReplicatedData() {
+                    return !lives.isEmpty();
+                }
+
+                @Override
                 public Optional<RosterRecord> load() {
                     return Optional.ofNullable(storedRoster);
                 }
@@ -167,11 +191,12 @@ final class SimulatedDisk {
                 public void store(final RosterRecord record, final Runnable onStored) {
                     lastRoster = record;
                     // Its own random numbers, since most runs never change their roster.
-                    final long seed = 31L * scheduling.nowNs() + record.hashCode();
+                    final long seed = 31L * scheduling.nowNs() + record.number();
                     scheduling.schedule(new SplittableRandom(seed).nextLong(WRITE_NS), () -> {
                         if (!isClosed && record == lastRoster) {
                             storedRoster = record;
-                            if (record.pledge().isPresent()) {
+                            if (record.pledge().isPresent()
+                                    || !record.identity().isSettled()) {
                                 onStored.run();
                                 onWritten.run();
                             }

@@ -8,6 +8,7 @@ import io.totemic.LifeStore;
 import io.totemic.NodeGuardian;
 import io.totemic.NodeRuntime;
 import io.totemic.NodeSettings;
+import io.totemic.StoredState;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Deadlines;
 import io.totemic.quorum.VoteQuorum;
@@ -20,6 +21,7 @@ import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.loop.LoopDuty;
 import io.totemic.totem.loop.Pause;
+import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.Reloading;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,6 +61,7 @@ final class SimulatedNode {
     private final SimulatedLinks links;
     private final SimulatedClock clock;
     private final SimulatedDisk.Mount disk;
+    private final LifeStore lives;
     private long lateTurnThresholdNs;
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors = new CompletableFuture<>();
     private final CompletableFuture<Done> terminated = new CompletableFuture<>();
@@ -85,9 +88,10 @@ final class SimulatedNode {
             final NodeSettings settings,
             final Trace.ProcessId process,
             final SimulatedNetwork network,
-            final SimulatedDisk disk,
+            final SimulatedDisk.Mount disk,
+            final StoredState stored,
             final SimulatedKeys keys,
-            final SimulatedFile file,
+            final Function<SimulatedNode, ConfigurationFile> file,
             final SimulatedClock clock,
             final TraceProbe probe) {
         this.system = system;
@@ -100,7 +104,9 @@ final class SimulatedNode {
                 network,
                 bound -> scheduling.random().nextInt(bound),
                 this::wake);
-        this.disk = disk.mount(this::wake);
+        this.disk = disk;
+        disk.onWritten(this::wake);
+        lives = stored.lives();
         clock.attach(this::alarm);
         will = LastWill.draw(
                 process.node(), new SplittableRandom(31L * scheduling.nowNs() + process.hashCode())::nextLong);
@@ -111,11 +117,11 @@ final class SimulatedNode {
         final NodeRuntime runtime = new NodeRuntime(
                 clock,
                 links,
-                this.disk,
-                this.disk.expectedVotes(),
-                this.disk.rosters(),
+                stored.ringIds(),
+                stored.expectedVotes(),
+                stored.rosters(),
                 keys.store(this),
-                file.of(this),
+                file.apply(this),
                 bound -> scheduling.random().nextLong(bound),
                 will.epoch(),
                 () -> scheduling.random().nextLong(),
@@ -162,7 +168,7 @@ final class SimulatedNode {
 
     /** The node's store for the lives of state machines. */
     LifeStore lives() {
-        return disk.lives();
+        return lives;
     }
 
     /** The node's files of durable replicas. */

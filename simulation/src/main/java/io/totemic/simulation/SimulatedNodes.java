@@ -6,16 +6,22 @@ package io.totemic.simulation;
 
 import io.totemic.NodeGuardian;
 import io.totemic.NodeSettings;
+import io.totemic.StoredState;
+import io.totemic.TotemicNode;
+import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.totem.link.LastWill;
+import io.totemic.totem.reload.ConfigurationFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
@@ -42,6 +48,10 @@ final class SimulatedNodes {
         private final SimulatedKeys keys;
         private final SimulatedFile file;
         private Capabilities capabilities = Capabilities.OWN;
+        /** Null unless an operator handles the files. */
+        private SimulatedHost host;
+
+        private ConfigurationFile hostFile;
         private int incarnations;
         private int lossesAtStart;
         private int slowness = 1;
@@ -166,6 +176,16 @@ final class SimulatedNodes {
         places.values().forEach(place -> place.file.remove());
     }
 
+    /** The host of this node, which it uses from its next start on. At first it has this file, and no state. */
+    SimulatedHost host(final NodeId node, final ClusterConfig config, final Supplier<TotemicNode> running) {
+        final Place place = place(node);
+        if (place.host == null) {
+            place.host = new SimulatedHost(node, scheduling, place.disk, config);
+            place.hostFile = place.host.fileOf(running);
+        }
+        return place.host;
+    }
+
     /** The files of the durable replicas of this node. */
     SimulatedDirectory replicaFiles(final NodeId node) {
         return place(node).disk.replicas();
@@ -263,6 +283,11 @@ final class SimulatedNodes {
         if (place.running != null) {
             return;
         }
+        final SimulatedDisk.Mount disk = place.disk.mount();
+        final Optional<StoredState> stored = place.host == null ? Optional.of(disk.stored()) : place.host.open(disk);
+        if (stored.isEmpty()) {
+            return;
+        }
         final Trace.ProcessId process = new Trace.ProcessId(node, ++place.incarnations);
         trace.started(process, scheduling.nowNs());
         trace.understands(process, place.capabilities);
@@ -279,9 +304,10 @@ final class SimulatedNodes {
                 settingsOf(place),
                 process,
                 network,
-                place.disk,
+                disk,
+                stored.get(),
                 place.keys,
-                place.file,
+                place.host == null ? place.file::of : incarnation -> place.hostFile,
                 place.clock,
                 new TraceProbe(trace, process, names, scheduling::nowNs));
         place.running = started;
@@ -300,9 +326,10 @@ final class SimulatedNodes {
     }
 
     private static NodeSettings settingsOf(final Place place) {
-        final NodeSettings settings = place.settings
-                .with(place.settings.membership().with(place.capabilities))
-                .with(place.file.quorum());
+        final NodeSettings read = place.host == null
+                ? place.settings.with(place.file.quorum())
+                : place.settings.changedTo(place.host.config());
+        final NodeSettings settings = read.with(read.membership().with(place.capabilities));
         return settings.protection().isPresent() ? settings.with(place.keys.protection()) : settings;
     }
 

@@ -4,12 +4,16 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingId;
+import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
 import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -30,32 +34,45 @@ import java.util.function.Predicate;
  *       the others has stored whatever was confirmed.
  * </ul>
  *
- * <p>Otherwise a new life begins, or none, as {@link NewLife} says.
+ * <p>Otherwise a new life begins, or none, as {@link NewLife} says. {@link Majorities} says how replicas are counted.
  */
 final class Agreement {
 
     private final Round round;
     private final List<GroupMember> members;
     private final int replicas;
+    private final AgreedRoster roster;
+    private final int expectedVotes;
     private final boolean canWitness;
     private final boolean canStore;
-    private final TreeMap<GroupMember, Version> received = new TreeMap<>();
-    private final TreeMap<GroupMember, Provenance> provenances = new TreeMap<>();
+    private final TreeMap<GroupMember, Report> received = new TreeMap<>();
     private NewLife newLife;
-    private boolean isWitnessed;
     private boolean isAskedToBegin;
+
+    // Once all have reported.
+    private Reports reports;
+    private Majorities majorities;
+    private Predicate<Report> isUnrelated = report -> false;
 
     /**
      * A round without reports.
      *
      * @param members the members that have to report
-     * @param replicas number of replicas when all are present
-     * @param capabilities what all members support; beyond that they all behave like the oldest build
+     * @param replicas number of replicas when all are present, if there is no roster
+     * @param configuration beyond its capabilities, all members behave like the oldest build
      */
-    Agreement(final Round round, final List<GroupMember> members, final int replicas, final Capabilities capabilities) {
+    Agreement(
+            final Round round,
+            final List<GroupMember> members,
+            final int replicas,
+            final AgreedRoster roster,
+            final GroupConfiguration configuration) {
         this.round = round;
         this.members = members;
         this.replicas = replicas;
+        this.roster = roster;
+        expectedVotes = configuration.verdict().expectedVotes();
+        final Capabilities capabilities = configuration.capabilities();
         canWitness = capabilities.has(Capability.WITNESSES);
         canStore = capabilities.has(Capability.DURABLE_STATE);
         newLife = canWitness ? NewLife.WHEN_QUORATE : NewLife.WHEN_COMPLETE;
@@ -66,12 +83,90 @@ final class Agreement {
     }
 
     void onTold(final GroupMember member, final ReplicaMessage.Tell tell) {
-        received.put(member, tell.version());
-        provenances.put(member, canStore ? tell.provenance() : Provenance.MEMORY);
-        isWitnessed |= canWitness && tell.isWitnessed();
+        received.put(
+                member,
+                new Report(
+                        member,
+                        tell.version(),
+                        canWitness && tell.isWitnessed(),
+                        canStore ? tell.provenance() : Provenance.MEMORY,
+                        tell.counting()));
         if (canWitness && tell.newLife().compareTo(newLife) < 0) {
             newLife = tell.newLife();
         }
+        if (isComplete()) {
+            count(new Reports(List.copyOf(received.values())));
+            if (hasRoster()) {
+                isUnrelated = reports.unrelated();
+                count(reports.disregarding(isUnrelated));
+                preferRunning();
+            }
+        }
+    }
+
+    /**
+     * Running replicas that are enough by themselves have all that was confirmed. A file from a later ring then has
+     * nothing that anybody relies on, or it comes from a copy of this cluster.
+     */
+    private void preferRunning() {
+        final Reports all = reports;
+        final Reports running = all.disregarding(Report::isFromFile);
+        final Version theirs = running.chosen();
+        final ReplicaSet set = running.chosenSet();
+        if (set.hasNodes() && set.isMajority(running.nodesWhere(Report::counts))) {
+            count(all.disregarding(report ->
+                    report.isFromFile() && RingId.isYounger(report.version().epoch(), theirs.epoch())));
+        }
+    }
+
+    private boolean hasRoster() {
+        return !roster.votes().isEmpty();
+    }
+
+    private void count(final Reports counted) {
+        reports = counted;
+        final int reported =
+                reports.ofChosen().findFirst().orElseThrow().provenance().replicas();
+        if (!hasRoster()) {
+            majorities = new NumberMajorities(reports, replicas, reported > 0 ? reported : replicas, NodeSet.EMPTY);
+        } else if (isCountedByVotes()) {
+            majorities = new VoteMajorities(reports, roster, expectedVotes);
+        } else {
+            final NodeSet wanted = NodeMajorities.wanted(reports, roster, expectedVotes, configuredReplicas());
+            final int number = wanted.isEmpty() ? configuredReplicas() : wanted.size();
+            // Where the expected votes were taken for the number of replicas, the nodes were meant.
+            final int then = reported == 0 || reported == expectedVotes ? number : reported;
+            majorities = reports.chosenSet().hasNodes() && !wanted.isEmpty()
+                    ? new NodeMajorities(reports, roster.nodes(), reports.chosenSet(), wanted, isDurable())
+                    : new NumberMajorities(reports, number, then, wanted);
+        }
+    }
+
+    /** The most cautious setting among the members; 0 for the nodes of the roster. */
+    private int configuredReplicas() {
+        final IntSummaryStatistics set = reports.all().stream()
+                .mapToInt(report -> report.counting().replicas())
+                .summaryStatistics();
+        return set.getMin() <= 0 ? 0 : set.getMax();
+    }
+
+    boolean isCountedByVotes() {
+        return hasRoster() && newLife == NewLife.WHEN_QUORATE && !isDurable();
+    }
+
+    AgreedRoster roster() {
+        return roster;
+    }
+
+    /** Whether this member has served a state that has nothing to do with that of the others. */
+    boolean hasUnrelatedState(final GroupMember member) {
+        final Report report = received.get(member);
+        return report != null && isUnrelated.test(report) && report.provenance().hasServed();
+    }
+
+    /** Whether the file of this member has no say, although it is readable. */
+    boolean isDisregarded(final GroupMember member) {
+        return received.containsKey(member) && !reports.all().contains(received.get(member));
     }
 
     /** An operator has told the members to continue with the state that they have. */
@@ -100,10 +195,11 @@ final class Agreement {
 
     /** Whether the state that they have may not be the most recent of all. */
     boolean isNewLife() {
+        final boolean isWitnessed = reports.any(Report::isWitnessed) && majorities.allowsWitnesses();
         if (isDurable()) {
-            return !isWitnessed && !hasAllThatWasConfirmed();
+            return !isWitnessed && !majorities.hasAllThatWasConfirmed();
         }
-        return !isWitnessed && !isMajority(Version::isKnown);
+        return !isWitnessed && !majorities.isMajority(Report::isKnown);
     }
 
     /**
@@ -111,55 +207,49 @@ final class Agreement {
      * node. A new state is durable if any member is.
      */
     private boolean isDurable() {
-        return provenances.values().stream().anyMatch(Provenance::isDurable)
-                || provenances.values().stream().allMatch(Provenance::hasDisk)
-                || (!chosen().isKnown() && provenances.values().stream().anyMatch(Provenance::hasDisk));
+        return wasDurable()
+                || !reports.any(report -> !report.provenance().hasDisk())
+                || (!chosen().isKnown() && !disks().isEmpty());
     }
 
-    private boolean hasAllThatWasConfirmed() {
-        // The cluster may have shrunk or grown since the chosen state was in force: both majorities matter.
-        final int reported = provenances.get(source()).replicas();
-        final int then = reported > 0 ? reported : replicas;
-        final int all = Math.max(replicas, then);
-        final Predicate<GroupMember> counts =
-                member -> isIntact(member) && provenances.get(member).origin() != Provenance.Origin.REOPENED;
-        final int counting = nodesWhere(counts).size();
-        if (counting > all / 2 && (all - counting <= then / 2 || nodesOfChosenEpoch(counts) > then / 2)) {
-            return true;
-        }
-        final int present = nodesWhere(member -> true).size();
-        final boolean areOthersNew = members.stream().allMatch(member -> isIntact(member) || !hadState(member));
-        return present >= all
-                && (present - nodesWhere(this::isIntact).size() <= then / 2
-                        || (areOthersNew && nodesOfChosenEpoch(this::isIntact) > then / 2));
+    private boolean wasDurable() {
+        return reports.any(report -> report.provenance().isDurable());
     }
 
-    private int nodesOfChosenEpoch(final Predicate<GroupMember> which) {
-        final long epoch = chosen().epoch();
-        return nodesWhere(which.and(member -> received.get(member).epoch() == epoch))
-                .size();
+    private NodeSet disks() {
+        return reports.nodesWhere(report -> report.provenance().hasDisk());
     }
 
-    private boolean hadState(final GroupMember member) {
-        final Provenance provenance = provenances.get(member);
-        return provenance.hasServed() || provenance.origin() == Provenance.Origin.DAMAGED;
-    }
-
-    private boolean isIntact(final GroupMember member) {
-        return received.get(member).isKnown() && provenances.get(member).origin() != Provenance.Origin.DAMAGED;
+    /** The cluster and the nodes of the state from this round on. */
+    ReplicaSet nextSet() {
+        return majorities
+                .next(isNewLife())
+                .ownedBy(
+                        roster.isSettled()
+                                ? roster.cluster()
+                                : reports.chosenSet().cluster());
     }
 
     /** Of how many replicas a majority must store an entry; 0 if the state is in memory only. */
     int durableReplicas() {
-        // Nodes without a vote have replicas too.
-        return isDurable() ? Math.max(replicas, nodesWhere(member -> true).size()) : 0;
+        if (!isDurable()) {
+            return 0;
+        }
+        final ReplicaSet next = nextSet();
+        return next.hasNodes()
+                ? next.nodes().size()
+                : Math.max(
+                        hasRoster() ? configuredReplicas() : replicas,
+                        reports.present().size());
     }
 
     /** How many more durable replicas that majority needs. */
     int missingDisks() {
-        final int disks =
-                nodesWhere(member -> provenances.get(member).hasDisk()).size();
-        return isDurable() ? Math.max(0, durableReplicas() / 2 + 1 - disks) : 0;
+        if (!isDurable()) {
+            return 0;
+        }
+        final ReplicaSet next = nextSet();
+        return next.hasNodes() ? next.missingFrom(disks()) : Math.max(0, durableReplicas() / 2 + 1 - disks().size());
     }
 
     /**
@@ -172,12 +262,12 @@ final class Agreement {
 
     /** Whether all replicas are present, and one of them once had a more recent state than any has now. */
     boolean isLost() {
-        if (provenances.values().stream().anyMatch(Provenance::isDurable)) {
+        if (wasDurable()) {
             // A first start that was interrupted also leaves a state on too few disks.
-            return isEverybody() && isNewLife() && members.stream().anyMatch(this::hadState);
+            return isEverybody() && isNewLife() && reports.any(Report::hadState);
         }
         final Version chosen = chosen();
-        return isEverybody() && received.values().stream().anyMatch(version -> version.isForgottenAfter(chosen));
+        return isEverybody() && reports.any(report -> report.version().isForgottenAfter(chosen));
     }
 
     /** The version of the state in a new life, which begins where this was decided. */
@@ -194,30 +284,33 @@ final class Agreement {
     Shortage shortage() {
         return new Shortage(
                 round,
-                nodesWhere(this::isIntact),
-                nodesWhere(member -> !isIntact(member)),
+                reports.nodesWhere(Report::isIntact),
+                reports.nodesWhere(report -> !report.isIntact()),
                 isLost(),
                 isDurable(),
-                missingDisks());
+                missingDisks(),
+                roster.nodes().minus(reports.present()));
     }
 
     Version chosen() {
-        return Collections.max(received.values());
+        return reports.chosen();
     }
 
     boolean isHeldByMajority() {
-        return isMajority(chosen()::equals);
+        final Version chosen = chosen();
+        final Predicate<Report> holds = report -> report.version().equals(chosen);
+        return majorities.isMajority(holds) && nextSet().isMajority(reports.nodesWhere(holds));
     }
 
     boolean isHeldByAll() {
-        return received.values().stream().allMatch(chosen()::equals);
+        return reports.ofChosen().count() == reports.all().size();
     }
 
     /** The member that sends the chosen state to the others. */
     GroupMember source() {
         final Version chosen = chosen();
         return members.stream()
-                .filter(member -> received.get(member).equals(chosen))
+                .filter(member -> received.get(member).version().equals(chosen))
                 .findFirst()
                 .orElseThrow();
     }
@@ -225,28 +318,13 @@ final class Agreement {
     /** The members that had a state: they have not been restarted since the last round in which they took part. */
     SortedSet<GroupMember> stayed() {
         final TreeSet<GroupMember> stayed = new TreeSet<>();
-        received.forEach((member, version) -> {
-            if (version.isKnown() && !provenances.get(member).isRestarted()) {
-                stayed.add(member);
-            }
-        });
+        reports.all().stream()
+                .filter(report -> report.isKnown() && !report.isFromFile())
+                .forEach(report -> stayed.add(report.member()));
         return Collections.unmodifiableSortedSet(stayed);
     }
 
     private boolean isEverybody() {
-        return nodesOf(version -> true).size() >= replicas;
-    }
-
-    private boolean isMajority(final Predicate<Version> which) {
-        return nodesOf(which).size() > replicas / 2;
-    }
-
-    private NodeSet nodesOf(final Predicate<Version> which) {
-        return nodesWhere(member -> which.test(received.get(member)));
-    }
-
-    private NodeSet nodesWhere(final Predicate<GroupMember> which) {
-        return NodeSet.copyOf(
-                received.keySet().stream().filter(which).map(GroupMember::node).toList());
+        return majorities.isEverybody();
     }
 }

@@ -6,7 +6,10 @@ package io.totemic.replicated.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
-import java.util.Arrays;
+import io.totemic.protocol.NodeSet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,6 +36,7 @@ final class Durability {
     private Version begun;
 
     private int replicas;
+    private ReplicaSet set = ReplicaSet.NONE;
     private long confirmedIndex;
     private boolean isLifeNoted;
 
@@ -78,7 +82,7 @@ final class Durability {
      *
      * @param durableReplicas of how many replicas a majority must store an entry; 0 if the state is in memory only
      */
-    void onInForce(final Version version, final int durableReplicas) {
+    void onInForce(final Version version, final int durableReplicas, final ReplicaSet nodes) {
         if (durableReplicas == 0) {
             isRestarted = false;
             return;
@@ -86,6 +90,7 @@ final class Durability {
         origin = Provenance.Origin.INTACT;
         begun = version;
         replicas = durableReplicas;
+        set = nodes;
     }
 
     /** What is not confirmed by now may or may not be part of the next state. */
@@ -115,13 +120,10 @@ final class Durability {
 
     /** Confirms what a majority has stored. */
     void confirm(final Effects<ReplicaEffect> out) {
-        final int majority = replicas / 2 + 1;
-        if (begun == null || stored.size() < majority) {
+        final long index = begun == null ? 0 : indexOfMajority();
+        if (index == 0) {
             return;
         }
-        final Long[] indexes = stored.values().toArray(Long[]::new);
-        Arrays.sort(indexes);
-        final long index = indexes[indexes.length - majority];
         if (index > confirmedIndex) {
             confirmedIndex = index;
             isRestarted = false;
@@ -133,5 +135,19 @@ final class Durability {
             isLifeNoted = true;
             out.add(new ReplicaEffect.StoreLife(begun.life(), begun.epoch()));
         }
+    }
+
+    /** The last index that enough disks have; 0 if there is none. */
+    private long indexOfMajority() {
+        final List<NodeId> furthestFirst = new ArrayList<>(stored.keySet());
+        furthestFirst.sort(Comparator.comparing(stored::get, Comparator.reverseOrder()));
+        NodeSet disks = NodeSet.EMPTY;
+        for (final NodeId node : furthestFirst) {
+            disks = disks.plus(node);
+            if (set.hasNodes() ? set.missingFrom(disks) == 0 : disks.size() > replicas / 2) {
+                return stored.get(node);
+            }
+        }
+        return 0;
     }
 }

@@ -10,9 +10,11 @@ package io.totemic.replicated.core;
  * @param version of the state; {@link Version#UNKNOWN} if there is none
  * @param origin what that state proves
  * @param replicas number of replicas when the state was last in force
+ * @param set its cluster and its nodes
  */
-public record Recovered(Version version, Provenance.Origin origin, int replicas) {
+public record Recovered(Version version, Provenance.Origin origin, int replicas, ReplicaSet set) {
 
     /** There was no file. */
-    public static final Recovered NOTHING = new Recovered(Version.UNKNOWN, Provenance.Origin.VOLATILE, 0);
+    public static final Recovered NOTHING =
+            new Recovered(Version.UNKNOWN, Provenance.Origin.VOLATILE, 0, ReplicaSet.NONE);
 }

@@ -4,7 +4,9 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capability;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
@@ -63,7 +65,7 @@ public final class Replica {
     private final Outbox outbox;
     private final HeldBack held = new HeldBack();
     private final Durability durability;
-    private final Witnesses witnesses = new Witnesses();
+    private final Custody custody;
     private final Departures departures = new Departures();
     private Version version;
     private Phase phase = Phase.IDLE;
@@ -79,6 +81,7 @@ public final class Replica {
     private boolean isGathering;
     private boolean isDeparting;
     private boolean hasDeparted;
+
     private int mostNodes;
     private long storedLife;
     private long changes;
@@ -90,6 +93,7 @@ public final class Replica {
      *
      * @param storedLife number of the last life that its node has stored; 0 if there was none
      * @param storedRingSeq sequence number of the last ring on which that life was in force on its node
+     * @param storedCluster the cluster in which that was
      * @param recovered what it has found on its disk; null if it stores nothing
      */
     public Replica(
@@ -97,6 +101,7 @@ public final class Replica {
             final ReplicaSettings settings,
             final long storedLife,
             final long storedRingSeq,
+            final ClusterId storedCluster,
             final Recovered recovered) {
         this.self = self;
         this.settings = settings;
@@ -104,6 +109,7 @@ public final class Replica {
         version = recovered != null && recovered.version().isKnown()
                 ? recovered.version()
                 : Version.forgotten(storedLife, storedRingSeq);
+        custody = new Custody(version.isKnown() ? recovered.set() : ReplicaSet.of(storedCluster));
         durability = new Durability(self.node(), recovered);
         outbox = new Outbox(settings.waitingBytesMax());
     }
@@ -140,6 +146,20 @@ public final class Replica {
         return durability.isDurable()
                 && configuration != null
                 && !configuration.capabilities().has(Capability.DURABLE_STATE);
+    }
+
+    /** The cluster and the nodes of the state. */
+    public ReplicaSet replicaSet() {
+        return custody.set();
+    }
+
+    /** Whether the round waits because the state names a cluster, and the ring is not known to be a part of that. */
+    public boolean isAwaitingIdentity() {
+        return agreement != null && hasDataOfStrangeCluster(agreement.roster());
+    }
+
+    private boolean hasDataOfStrangeCluster(final AgreedRoster roster) {
+        return custody.isStrangeTo(roster) && version.isKnown() && settings.newLife() != NewLife.WHEN_QUORATE;
     }
 
     // Requests of operators.
@@ -195,6 +215,9 @@ public final class Replica {
     }
 
     private int mostReplicas() {
+        if (custody.set().hasNodes()) {
+            return custody.set().nodes().size();
+        }
         return settings.newLife() == NewLife.WHEN_QUORATE ? mostNodes : replicas();
     }
 
@@ -326,7 +349,7 @@ public final class Replica {
             }
             configuration = next;
             isTransitional = false;
-            witnesses.onConfiguration(next);
+            custody.onConfiguration(next);
             startOver(changed.members(), out);
         }
         refuseRepeatedly(out);
@@ -378,10 +401,23 @@ public final class Replica {
         }
     }
 
+    /** This ring is quorate with this roster. The members count by it from the next round on. */
+    public void onRoster(final RingId ringId, final AgreedRoster roster, final Effects<ReplicaEffect> out) {
+        if (custody.onRoster(ringId, roster) && ringId.equals(ring()) && hasRosters()) {
+            out.add(new ReplicaEffect.AwaitMoreChanges(++changes));
+        }
+    }
+
+    private boolean hasRosters() {
+        return configuration.capabilities().has(Capability.CLUSTER_IDENTITY);
+    }
+
     private void open(final Effects<ReplicaEffect> out) {
-        opened++;
-        outbox.add(new ReplicaMessage.Open(configuration.ringId().seq(), opened));
-        send(out);
+        custody.rosterOf(configuration).ifPresent(roster -> {
+            opened++;
+            outbox.add(new ReplicaMessage.Open(configuration.ringId().seq(), opened, roster));
+            send(out);
+        });
     }
 
     /** A message of the group was delivered. */
@@ -392,9 +428,9 @@ public final class Replica {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
         } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
             durability.onStored(sender.node(), stored.index());
-            durability.confirm(out);
+            confirm(out);
         } else if (message instanceof ReplicaMessage.Open open) {
-            onOpen(new Round(open.ringSeq(), sender, open.number()), out);
+            onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
         } else if (message instanceof ReplicaMessage.Tell tell) {
             onTell(sender, tell, delivered.position(), out);
         } else if (message instanceof ReplicaMessage.Chunk chunk) {
@@ -444,8 +480,9 @@ public final class Replica {
         }
     }
 
-    private void onOpen(final Round round, final Effects<ReplicaEffect> out) {
-        if (phase == Phase.IDLE) {
+    private void onOpen(final Round round, final AgreedRoster told, final Effects<ReplicaEffect> out) {
+        // The roster of an earlier ring may even be that of another cluster.
+        if (phase == Phase.IDLE || (hasRosters() && round.ringSeq() != ring().seq())) {
             return;
         }
         if (phase == Phase.IN_FORCE) {
@@ -453,14 +490,56 @@ public final class Replica {
         }
         phase = Phase.AGREEING;
         forgetRound(out);
-        agreement = new Agreement(round, members, replicas(), configuration.capabilities());
-        if (isBesideOlderBuild()) {
+        final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
+        agreement = new Agreement(round, members, replicas(), roster, configuration);
+        if (isBesideOlderBuild() || !fitsInto(roster, out)) {
             // Without this report, no member continues.
             return;
         }
-        final boolean isWitnessed = version.isKnown() && witnesses.areEnough(configuration.verdict());
+        final boolean isWitnessed = version.isKnown() && custody.isWitnessed();
         outbox.add(new ReplicaMessage.Tell(
-                round, version, isWitnessed, settings.newLife(), durability.provenance(storedLife != 0)));
+                round,
+                version,
+                isWitnessed,
+                settings.newLife(),
+                durability.provenance(storedLife != 0),
+                custody.counting(roster, settings.replicas())));
+    }
+
+    /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
+    private boolean fitsInto(final AgreedRoster roster, final Effects<ReplicaEffect> out) {
+        if (hasDataOfStrangeCluster(roster)) {
+            if (roster.isSettled()) {
+                disown(Misfit.FOREIGN, out);
+            }
+            return false;
+        }
+        if (custody.isStrangeTo(roster) && roster.isSettled()) {
+            out.add(new ReplicaEffect.Forget());
+            version = Version.UNKNOWN;
+            storedLife = 0;
+            custody.forget();
+        }
+        if (version.isKnown() && RingId.isYounger(version.epoch(), ring().seq())) {
+            // The next start of the node continues above that.
+            out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
+            disown(Misfit.AHEAD, out);
+            return false;
+        }
+        return true;
+    }
+
+    private void disown(final Misfit misfit, final Effects<ReplicaEffect> out) {
+        out.add(new ReplicaEffect.Disown(misfit, agreement.roster().cluster()));
+    }
+
+    private void confirm(final Effects<ReplicaEffect> out) {
+        durability.confirm(out);
+        // In memory, all members have the messages of a round that is decided in a regular configuration.
+        final boolean isKnownToEnough = durability.isDurable() ? durability.isReady() : !isTransitional;
+        if (isServed() && isKnownToEnough && custody.completeChange()) {
+            out.add(new ReplicaEffect.Relabel(custody.set()));
+        }
     }
 
     private void onTell(
@@ -490,6 +569,13 @@ public final class Replica {
             phase = Phase.NOT_ENOUGH;
             refuseRepeatedly(out);
             return;
+        }
+        if (agreement.hasUnrelatedState(self)) {
+            disown(Misfit.UNRELATED, out);
+            return;
+        }
+        if (agreement.isDisregarded(self)) {
+            out.add(new ReplicaEffect.KeepFile());
         }
         decidedAt = position;
         if (isOrdered()) {
@@ -563,10 +649,10 @@ public final class Replica {
     private void goOn(final Effects<ReplicaEffect> out) {
         if (!hasChosenState) {
             // The state of this replica is outdated from here on.
-            witnesses.forget();
+            custody.onOutdated();
             return;
         }
-        witnesses.onInForce(configuration);
+        custody.onInForce(agreement, configuration);
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
         final Version begun = agreement.isNewLife()
@@ -575,14 +661,13 @@ public final class Replica {
         // The round is an entry itself, so that states of two rings never have the same version.
         version = begun.after(agreement.round().opener(), agreement.round().number());
         out.add(new ReplicaEffect.Retain(version, agreement.stayed(), agreement.durableReplicas()));
-        durability.onInForce(version, agreement.durableReplicas());
-        if (durability.isDurable()) {
-            witnesses.insistOn(configuration.verdict());
-        } else if (settings.newLife() != NewLife.WHEN_QUORATE) {
+        out.add(new ReplicaEffect.Relabel(custody.set()));
+        durability.onInForce(version, agreement.durableReplicas(), custody.set());
+        if (!durability.isDurable() && settings.newLife() != NewLife.WHEN_QUORATE) {
             out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
         }
         held.drain((sender, entry) -> apply(sender, entry, out));
-        durability.confirm(out);
+        confirm(out);
         if (isDeparting) {
             // Members that have just joined have not received the announcement.
             outbox.add(new ReplicaMessage.Depart());
@@ -594,7 +679,7 @@ public final class Replica {
         if (durability.onStoredHere(stored)) {
             outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
         }
-        durability.confirm(out);
+        confirm(out);
         changeStanding(out);
         send(out);
         depart(out);

@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.group.GroupMember;
 import java.util.SortedSet;
 
@@ -151,6 +152,30 @@ public sealed interface ReplicaEffect {
         }
     }
 
+    /** The state has no place in this cluster: leave the group, and pass no more input. */
+    record Disown(Misfit misfit, ClusterId cluster) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.disown(this);
+        }
+    }
+
+    /** The state in the file has no say. Keep the file when the chosen state replaces it. */
+    record KeepFile() implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.keepFile(this);
+        }
+    }
+
+    /** From now on the state belongs to this cluster and these nodes. */
+    record Relabel(ReplicaSet set) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.relabel(this);
+        }
+    }
+
     /** Why a request was not executed. */
     enum Refusal {
         /** Not executed, and will not be: too many bytes are already waiting. */
@@ -206,6 +231,12 @@ public sealed interface ReplicaEffect {
         void storeLife(StoreLife effect);
 
         /** See {@link Depart}. */
+        void relabel(Relabel effect);
+
+        void keepFile(KeepFile effect);
+
+        void disown(Disown effect);
+
         void depart(Depart effect);
 
         /** See {@link StandingChanged}. */

@@ -4,6 +4,8 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -11,6 +13,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
  * What replicas multicast to each other. All messages that decide something are safe: once one replica on a ring has
@@ -22,8 +25,12 @@ public sealed interface ReplicaMessage {
     /** Requests, in the order in which their sender received them. */
     record Requests(List<Entry> entries) implements ReplicaMessage {}
 
-    /** Asks all members to report which state they have. */
-    record Open(long ringSeq, long number) implements ReplicaMessage {}
+    /**
+     * Asks all members to report which state they have.
+     *
+     * @param roster by which all of them count in this round; {@link AgreedRoster#NONE} to count by the expected votes
+     */
+    record Open(long ringSeq, long number, AgreedRoster roster) implements ReplicaMessage {}
 
     /**
      * Reports the state of the sender. Builds without {@link io.totemic.protocol.Capability#WITNESSES} send only the
@@ -33,8 +40,15 @@ public sealed interface ReplicaMessage {
      * @param newLife the setting of the sender. All members follow the most cautious setting among them, so that all
      *     decide the same
      * @param provenance where the state comes from; only builds that know durable states send it
+     * @param counting only builds that know the identity of a cluster send it
      */
-    record Tell(Round round, Version version, boolean isWitnessed, NewLife newLife, Provenance provenance)
+    record Tell(
+            Round round,
+            Version version,
+            boolean isWitnessed,
+            NewLife newLife,
+            Provenance provenance,
+            Counting counting)
             implements ReplicaMessage {}
 
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
@@ -81,17 +95,23 @@ public sealed interface ReplicaMessage {
             return buffer.array();
         }
         if (this instanceof Open open) {
-            return ByteBuffer.allocate(1 + 2 * Long.BYTES)
-                    .put((byte) 2)
-                    .putLong(open.ringSeq)
-                    .putLong(open.number)
-                    .array();
+            final AgreedRoster roster = open.roster;
+            final ByteBuffer buffer = ByteBuffer.allocate(2
+                    + 4 * Long.BYTES
+                    + Short.BYTES
+                    + 2 * Integer.BYTES * roster.votes().size());
+            buffer.put((byte) 2).putLong(open.ringSeq).putLong(open.number);
+            buffer.putLong(roster.cluster().bits()).put((byte) (roster.isSettled() ? 1 : 0));
+            buffer.putLong(roster.number()).putChar((char) roster.votes().size());
+            roster.votes().forEach((node, votes) -> buffer.putInt(node.value()).putInt(votes));
+            return buffer.array();
         }
         if (this instanceof Tell tell) {
-            final ByteBuffer buffer = ByteBuffer.allocate(1 + ROUND_BYTES + Version.BYTES + 2 + Provenance.BYTES);
+            final ByteBuffer buffer = ByteBuffer.allocate(
+                    1 + ROUND_BYTES + Version.BYTES + 2 + Provenance.BYTES + tell.counting.sizeBytes());
             putRound(buffer.put((byte) 3), tell.round);
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
-            return tell.provenance.encode(buffer).array();
+            return tell.counting.encode(tell.provenance.encode(buffer)).array();
         }
         if (this instanceof Stored stored) {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
@@ -138,14 +158,19 @@ public sealed interface ReplicaMessage {
             final ByteBuffer buffer = ByteBuffer.wrap(bytes);
             return switch (buffer.get()) {
                 case 1 -> requests(buffer);
-                case 2 -> new Open(buffer.getLong(), buffer.getLong());
+                case 2 ->
+                    new Open(
+                            buffer.getLong(),
+                            buffer.getLong(),
+                            buffer.hasRemaining() ? roster(buffer) : AgreedRoster.NONE);
                 case 3 ->
                     new Tell(
                             getRound(buffer),
                             Version.decode(buffer),
                             buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() ? NewLife.of(buffer.get()) : NewLife.WHEN_TOLD,
-                            buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY);
+                            buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY,
+                            buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE);
                 case 4 -> new Chunk(getRound(buffer), buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();
                 case 6 -> new Begin(getRound(buffer));
@@ -155,6 +180,17 @@ public sealed interface ReplicaMessage {
         } catch (final BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }
+    }
+
+    private static AgreedRoster roster(final ByteBuffer buffer) {
+        final ClusterId cluster = new ClusterId(buffer.getLong());
+        final boolean isSettled = buffer.get() != 0;
+        final long number = buffer.getLong();
+        final TreeMap<NodeId, Integer> votes = new TreeMap<>();
+        for (int left = buffer.getChar(); left > 0; left--) {
+            votes.put(new NodeId(buffer.getInt()), buffer.getInt());
+        }
+        return new AgreedRoster(cluster, isSettled, number, votes);
     }
 
     private static Requests requests(final ByteBuffer buffer) {

@@ -15,6 +15,13 @@ import io.totemic.protocol.NodeSet;
  * @param isLost whether one of these replicas had a more recent state before its start than any has now
  * @param isDurable whether the state is durable; then nodes whose file is damaged are among the forgotten
  * @param missingDisks how many more durable replicas are needed before anything can be confirmed
+ * @param absent nodes of the roster without a member; empty if the round has no roster
  */
 public record Shortage(
-        Round round, NodeSet knowing, NodeSet forgotten, boolean isLost, boolean isDurable, int missingDisks) {}
+        Round round,
+        NodeSet knowing,
+        NodeSet forgotten,
+        boolean isLost,
+        boolean isDurable,
+        int missingDisks,
+        NodeSet absent) {}

@@ -8,6 +8,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
+import java.util.function.Predicate;
 
 /**
  * The nodes that can testify that no other state has been in force since that of this replica was, whether they have a
@@ -22,11 +23,18 @@ final class Witnesses {
     private NodeSet nodes = NodeSet.EMPTY;
     private RingId ringId;
     private int leastVotes;
+    /** Null if the last round had no roster. */
+    private Predicate<NodeSet> isMajority;
 
     /** The state is in force on this ring, so all its nodes can testify. */
     void onInForce(final GroupConfiguration configuration) {
         nodes = configuration.nodes();
         ringId = configuration.ringId();
+    }
+
+    /** Which nodes are enough from now on; null for more than half of the expected votes. */
+    void countBy(final Predicate<NodeSet> rule) {
+        isMajority = rule;
     }
 
     /** A minority of these expected votes is never enough, even if an operator lowers them to give it quorum. */
@@ -51,11 +59,17 @@ final class Witnesses {
         }
         if (areEnough(configuration.verdict())) {
             nodes = configuration.nodes();
+        } else if (isMajority != null) {
+            // Later votes must not make them enough.
+            forget();
         }
     }
 
     /** Whether no other state can have been in force meanwhile. */
     boolean areEnough(final QuorumVerdict verdict) {
+        if (isMajority != null) {
+            return isMajority.test(nodes);
+        }
         return nodes.size() > Math.max(verdict.expectedVotes(), leastVotes) / 2;
     }
 }

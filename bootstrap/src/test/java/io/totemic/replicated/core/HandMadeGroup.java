@@ -4,7 +4,9 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -57,7 +59,7 @@ final class HandMadeGroup {
                 final long storedLife,
                 final long storedRingSeq) {
             self = new GroupMember(NodeId.of(node), number);
-            core = new Replica(self, settings, storedLife, storedRingSeq, null);
+            core = new Replica(self, settings, storedLife, storedRingSeq, ClusterId.NONE, null);
         }
 
         long execute(final String command) {
@@ -183,6 +185,19 @@ final class HandMadeGroup {
         }
 
         @Override
+        public void relabel(final ReplicaEffect.Relabel effect) {}
+
+        @Override
+        public void keepFile(final ReplicaEffect.KeepFile effect) {
+            throw new AssertionError("a state in memory has no file");
+        }
+
+        @Override
+        public void disown(final ReplicaEffect.Disown effect) {
+            answers.add("disowned " + effect.misfit());
+        }
+
+        @Override
         public void depart(final ReplicaEffect.Depart effect) {
             hasDeparted = true;
         }
@@ -293,6 +308,14 @@ final class HandMadeGroup {
                         nodes.length,
                         2);
         final Member member = on(node);
+        if (verdict.isQuorate() && kind == GroupConfiguration.Kind.REGULAR) {
+            final TreeMap<NodeId, Integer> votes = new TreeMap<>();
+            members.keySet().forEach(id -> votes.put(NodeId.of(id), 1));
+            member.core.onRoster(
+                    new RingId(ring.lowest(), ringSeq),
+                    hasProvider ? new AgreedRoster(new ClusterId(7), true, 1, votes) : AgreedRoster.NONE,
+                    member.effects);
+        }
         member.core.onConfiguration(
                 new MemberEvent.ConfigurationChanged(
                         NAME,

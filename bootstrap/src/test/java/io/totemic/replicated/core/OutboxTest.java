@@ -6,6 +6,7 @@ package io.totemic.replicated.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.SendResult;
 import java.util.List;
@@ -50,7 +51,7 @@ final class OutboxTest {
     void shouldPutWhatWaitsIntoOneMessageBehindTheAgreement() {
         outbox.offer(Entry.read(1));
         outbox.offer(Entry.read(2));
-        outbox.add(new ReplicaMessage.Open(4, 1));
+        outbox.add(new ReplicaMessage.Open(4, 1, AgreedRoster.NONE));
 
         outbox.send(true, effects);
         outbox.onSendResult(SendResult.Accepted.INSTANCE);
@@ -58,14 +59,14 @@ final class OutboxTest {
 
         assertThat(effects.asList())
                 .containsExactly(
-                        new ReplicaEffect.Multicast(new ReplicaMessage.Open(4, 1)),
+                        new ReplicaEffect.Multicast(new ReplicaMessage.Open(4, 1, AgreedRoster.NONE)),
                         new ReplicaEffect.Multicast(
                                 new ReplicaMessage.Requests(List.of(Entry.read(1), Entry.read(2)))));
     }
 
     @Test
     void shouldNotSayAgainWhatBelongsToARoundThatIsOver() {
-        outbox.add(new ReplicaMessage.Open(4, 1));
+        outbox.add(new ReplicaMessage.Open(4, 1, AgreedRoster.NONE));
         outbox.send(true, effects);
         outbox.forgetRounds();
         effects.clear();

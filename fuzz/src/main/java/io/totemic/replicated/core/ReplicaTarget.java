@@ -7,13 +7,18 @@ package io.totemic.replicated.core;
 import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Messages that replicas multicast to each other, and the transfer of a state. An input is a sequence of messages, each
@@ -61,8 +66,20 @@ public final class ReplicaTarget implements FuzzTarget {
         return List.of(
                 row(new ReplicaMessage.Requests(List.of(Entry.read(1), Entry.write(2, new byte[] {1, 2, 3})))),
                 row(
-                        new ReplicaMessage.Open(8, 3),
-                        new ReplicaMessage.Tell(ROUND, version, true, NewLife.WHEN_TOLD, Provenance.MEMORY)),
+                        new ReplicaMessage.Open(
+                                8,
+                                3,
+                                new AgreedRoster(new ClusterId(5), true, 2, new TreeMap<>(Map.of(NodeId.of(1), 2)))),
+                        new ReplicaMessage.Tell(
+                                ROUND,
+                                version,
+                                true,
+                                NewLife.WHEN_TOLD,
+                                Provenance.MEMORY,
+                                new Counting(
+                                        ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))),
+                                        0,
+                                        true))),
                 row(
                         new ReplicaMessage.Depart(),
                         new ReplicaMessage.Begin(ROUND),

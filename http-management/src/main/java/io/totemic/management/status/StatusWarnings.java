@@ -26,7 +26,7 @@ final class StatusWarnings {
     private StatusWarnings() {}
 
     static List<String> of(final StatusSources sources, final Times times) {
-        final List<String> warnings = new ArrayList<>();
+        final List<String> warnings = new ArrayList<>(sources.view().quorum().notices());
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");
         add(warnings, sources.journal().lateTokens(), times, "the token was late", "latest after");
         sources.view()

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -78,7 +79,8 @@ public sealed interface MembershipEffect {
     }
 
     /** Send the nodelist to a node that has another edition, or ask that node for its own, which is later. */
-    record SendNodelist(NodeId target, long edition, boolean isQuestion) implements MembershipEffect {
+    record SendNodelist(NodeId target, ClusterId cluster, long edition, boolean isQuestion)
+            implements MembershipEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.sendNodelist(this);
@@ -86,7 +88,7 @@ public sealed interface MembershipEffect {
     }
 
     /** Take over a later edition of the nodelist; then call {@code onSettings} and {@code onEdition}. */
-    record AdoptNodelist(long edition, List<Nodelist.Entry> nodes) implements MembershipEffect {
+    record AdoptNodelist(ClusterId cluster, long edition, List<Nodelist.Entry> nodes) implements MembershipEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.adoptNodelist(this);

@@ -5,6 +5,7 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
@@ -147,8 +148,9 @@ public final class MembershipFsm {
     }
 
     /** This node has the edition of the nodelist with this number, or a later one. */
-    public void onEdition(final long number, final long nowNs, final Effects<MembershipEffect> out) {
-        if (nodelists.onEdition(number) && isListening() && state instanceof Gather) {
+    public void onEdition(
+            final ClusterId cluster, final long number, final long nowNs, final Effects<MembershipEffect> out) {
+        if (nodelists.onEdition(cluster, number) && isListening() && state instanceof Gather) {
             sendJoinNow(nowNs, out);
         }
     }

@@ -5,23 +5,31 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capability;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.Nodelist;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Lets only nodes with the same edition of the nodelist form a ring, and gives the latest edition to the others.
  *
  * <p>A node that was away while the nodelist was changed names other candidates than the rest. They would never agree,
  * and the ring would break whenever that node calls. So its JOINs are dropped until it has taken over the nodelist.
+ * Editions of different clusters are not compared: such nodes must meet to find out who has the wrong state.
  */
 final class NodelistExchange {
 
     private MembershipSettings settings;
     private long edition;
+    private ClusterId cluster = ClusterId.NONE;
+    /** Nodes whose edition is that of another cluster. */
+    private final Set<NodeId> strangers = new TreeSet<>();
+
     private final TreeMap<NodeId, Long> toldNs = new TreeMap<>();
     private long receivedEdition;
     private final TreeMap<NodeId, Nodelist.Entry> received = new TreeMap<>();
@@ -39,11 +47,16 @@ final class NodelistExchange {
         return edition;
     }
 
-    /** This node has the nodelist with this number. Returns whether it had an earlier one before. */
-    boolean onEdition(final long number) {
-        final boolean isLater = number > edition;
+    /** This node has the nodelist with this number in that cluster. Returns whether it had another one before. */
+    boolean onEdition(final ClusterId of, final long number) {
+        final long before = edition;
+        if (of.isForeignTo(cluster)) {
+            strangers.clear();
+            edition = 0;
+        }
+        cluster = of.isKnown() ? of : cluster;
         edition = Math.max(edition, number);
-        return isLater;
+        return edition != before;
     }
 
     /**
@@ -51,17 +64,26 @@ final class NodelistExchange {
      * nodes sends its nodelist to the other.
      */
     boolean isOfOtherEdition(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
+        if (join.nodelist() == edition) {
+            strangers.remove(join.sender());
+        }
         if (join.nodelist() == edition
                 || join.isLeave()
                 || !join.capabilities().and(settings.capabilities()).has(Capability.NODELISTS)) {
             return false;
         }
         tell(join.sender(), join.nodelist() > edition, nowNs, out);
-        return true;
+        return !strangers.contains(join.sender());
     }
 
     /** Another node has sent its nodelist, or a part of it, or asks for that of this node. */
     void onNodelist(final Nodelist message, final long nowNs, final Effects<MembershipEffect> out) {
+        if (message.cluster().isForeignTo(cluster)) {
+            strangers.add(message.sender());
+            tell(message.sender(), true, nowNs, out);
+            return;
+        }
+        strangers.remove(message.sender());
         if (message.edition() < edition) {
             tell(message.sender(), false, nowNs, out);
         }
@@ -75,7 +97,8 @@ final class NodelistExchange {
         message.nodes().forEach(entry -> received.put(entry.node(), entry));
         if (received.size() >= message.total()) {
             if (received.containsKey(settings.self())) {
-                out.add(new MembershipEffect.AdoptNodelist(receivedEdition, List.copyOf(received.values())));
+                out.add(new MembershipEffect.AdoptNodelist(
+                        message.cluster(), receivedEdition, List.copyOf(received.values())));
             }
             receivedEdition = 0;
             received.clear();
@@ -88,7 +111,7 @@ final class NodelistExchange {
         final Long lastNs = toldNs.get(node);
         if (lastNs == null || nowNs - lastNs >= settings.joinNs()) {
             toldNs.put(node, nowNs);
-            out.add(new MembershipEffect.SendNodelist(node, edition, isQuestion));
+            out.add(new MembershipEffect.SendNodelist(node, cluster, edition, isQuestion));
         }
     }
 }

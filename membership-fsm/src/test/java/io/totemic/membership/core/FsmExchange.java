@@ -5,6 +5,7 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -200,7 +201,7 @@ final class FsmExchange {
         void change(final NodeSet configured, final long edition) {
             settings = settings.with(configured);
             fsm.onSettings(settings);
-            call(out -> fsm.onEdition(edition, nowNs, out));
+            call(out -> fsm.onEdition(ClusterId.NONE, edition, nowNs, out));
         }
 
         void call(final Input input) {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Join;
@@ -48,7 +49,7 @@ class NodelistExchangeTest {
 
     @Test
     void shouldSendTheNodelistToANodeWithAnEarlierOne() {
-        exchange.onEdition(7);
+        exchange.onEdition(ClusterId.NONE, 7);
 
         assertThat(isDropped(7, Capabilities.OWN)).isFalse();
         assertThat(out.asList()).isEmpty();
@@ -56,7 +57,7 @@ class NodelistExchangeTest {
         assertThat(isDropped(6, Capabilities.OWN)).isTrue();
         assertThat(out.asList())
                 .as("once in the interval of JOINs")
-                .containsExactly(new MembershipEffect.SendNodelist(node(2), 7, false));
+                .containsExactly(new MembershipEffect.SendNodelist(node(2), ClusterId.NONE, 7, false));
 
         nowNs += settings.joinNs();
         isDropped(6, Capabilities.OWN);
@@ -65,7 +66,7 @@ class NodelistExchangeTest {
 
     @Test
     void shouldTakeJoinsOfBuildsThatCannotTakeOverANodelist() {
-        exchange.onEdition(7);
+        exchange.onEdition(ClusterId.NONE, 7);
         final Capabilities before = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.NODELISTS.number()));
 
         assertThat(isDropped(0, before)).isFalse();
@@ -75,7 +76,7 @@ class NodelistExchangeTest {
     @Test
     void shouldAskForALaterEditionAndAdoptItWhenItIsComplete() {
         assertThat(isDropped(3, Capabilities.OWN)).isTrue();
-        assertThat(out.asList()).containsExactly(new MembershipEffect.SendNodelist(node(2), 0, true));
+        assertThat(out.asList()).containsExactly(new MembershipEffect.SendNodelist(node(2), ClusterId.NONE, 0, true));
         out.clear();
 
         exchange.onNodelist(part(3, 3, 1, 2), nowNs, out);
@@ -84,7 +85,7 @@ class NodelistExchangeTest {
         exchange.onNodelist(part(3, 3, 9), nowNs, out);
 
         final List<Nodelist.Entry> all = part(3, 3, 1, 2, 9).nodes();
-        assertThat(out.asList()).containsExactly(new MembershipEffect.AdoptNodelist(3, all));
+        assertThat(out.asList()).containsExactly(new MembershipEffect.AdoptNodelist(ClusterId.NONE, 3, all));
     }
 
     @Test
@@ -96,11 +97,11 @@ class NodelistExchangeTest {
 
     @Test
     void shouldAnswerAQuestion() {
-        exchange.onEdition(7);
+        exchange.onEdition(ClusterId.NONE, 7);
 
         exchange.onNodelist(new Nodelist(node(2), 3, 0, List.of()), nowNs, out);
 
-        assertThat(out.asList()).containsExactly(new MembershipEffect.SendNodelist(node(2), 7, false));
+        assertThat(out.asList()).containsExactly(new MembershipEffect.SendNodelist(node(2), ClusterId.NONE, 7, false));
     }
 
     /** Node 3 does not know node 4, which was added while it was away. */

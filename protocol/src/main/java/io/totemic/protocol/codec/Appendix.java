@@ -13,10 +13,10 @@ import org.agrona.MutableDirectBuffer;
  * An optional trailer of frames that are sent before the capabilities of the receiver are known: its length u16, then
  * that many bytes. Each build reads the fields that it knows and skips the rest, so later builds can add fields.
  *
- * <p>This build writes capabilities 32 and above, a u32, and in JOINs the edition of the nodelist, a u64. Fields at the
- * end are omitted if they are 0, and so is the trailer if all are. Lower capabilities are written into a field of
- * Corosync's header that is never read. So builds without this trailer accept the frame as long as there are no later
- * capabilities and the nodelist was never changed.
+ * <p>This build writes capabilities 32 and above, a u32, and a u64: in JOINs the edition of the nodelist, in nodelists
+ * the identity of the cluster. Fields at the end are omitted if they are 0, and so is the trailer if all are. Lower
+ * capabilities are written into a field of Corosync's header that is never read. So builds without this trailer accept
+ * the frame as long as there are no later capabilities and the nodelist was never changed.
  */
 final class Appendix {
 

@@ -66,7 +66,7 @@ public final class FrameCodec {
             case FrameLayout.TYPE_JOIN -> JoinCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_COMMIT_TOKEN -> CommitTokenCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_TOKEN_HOLD_CANCEL -> TokenHoldCancelCodec.decode(buffer, offset, order);
-            case FrameLayout.TYPE_NODELIST -> NodelistCodec.decode(buffer, offset, order);
+            case FrameLayout.TYPE_NODELIST -> NodelistCodec.decode(buffer, offset, length, order);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

@@ -10,6 +10,8 @@ import static io.totemic.protocol.codec.FrameLayout.PROCESSOR_COUNT_MAX;
 import static io.totemic.protocol.codec.FrameLayout.TYPE_NODELIST;
 import static io.totemic.protocol.codec.FrameLayout.putHeader;
 
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.Nodelist;
 import java.nio.ByteBuffer;
@@ -45,7 +47,7 @@ final class NodelistCodec {
             at = putText(entry.address(), buffer, at + Integer.BYTES);
             at = putText(entry.name(), buffer, at);
         }
-        return at - offset;
+        return Appendix.put(Capabilities.NONE, message.cluster().bits(), buffer, offset, at) - offset;
     }
 
     private static int putText(final String text, final MutableDirectBuffer buffer, final int at) {
@@ -88,7 +90,7 @@ final class NodelistCodec {
         return Appendix.isSane(buffer, offset + at, length - at, order) ? null : FrameFault.LENGTH;
     }
 
-    static Nodelist decode(final DirectBuffer buffer, final int offset, final ByteOrder order) {
+    static Nodelist decode(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
         final int count = buffer.getShort(offset + COUNT_OFFSET, order) & 0xFFFF;
         final List<Nodelist.Entry> nodes = new ArrayList<>(count);
         int at = offset + NODES_OFFSET;
@@ -103,7 +105,8 @@ final class NodelistCodec {
                 new NodeId(buffer.getInt(offset + NODE_ID_OFFSET, order)),
                 buffer.getLong(offset + EDITION_OFFSET, order),
                 buffer.getShort(offset + TOTAL_OFFSET, order) & 0xFFFF,
-                nodes);
+                nodes,
+                new ClusterId(Appendix.nodelist(buffer, at, offset + length - at, order)));
     }
 
     private static int textBytes(final DirectBuffer buffer, final int at) {

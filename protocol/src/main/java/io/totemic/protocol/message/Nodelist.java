@@ -4,6 +4,7 @@
  */
 package io.totemic.protocol.message;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import java.util.List;
 
@@ -14,8 +15,10 @@ import java.util.List;
  * @param edition number of the sender's edition
  * @param total number of nodes in that edition; 0 if the sender asks for a later one
  * @param nodes some of these nodes, in ascending order
+ * @param cluster whose edition it is; {@link ClusterId#NONE} if the sender does not know
  */
-public record Nodelist(NodeId sender, long edition, int total, List<Entry> nodes) implements TotemMessage {
+public record Nodelist(NodeId sender, long edition, int total, List<Entry> nodes, ClusterId cluster)
+        implements TotemMessage {
 
     /** Maximum length of an address or a name in UTF-8, in bytes. */
     public static final int TEXT_BYTES_MAX = 255;
@@ -30,5 +33,10 @@ public record Nodelist(NodeId sender, long edition, int total, List<Entry> nodes
 
     public Nodelist {
         nodes = List.copyOf(nodes);
+    }
+
+    /** From a node that does not know the identity of its cluster. */
+    public Nodelist(final NodeId sender, final long edition, final int total, final List<Entry> nodes) {
+        this(sender, edition, total, nodes, ClusterId.NONE);
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The vote counts of all members of one configuration, as maintained by each member.
@@ -73,9 +74,28 @@ final class Consensus {
 
     /** The same members if they counted by another roster. Does not change any state. */
     Consensus following(final Roster roster) {
+        return supposing(copy -> copy.follow(roster));
+    }
+
+    /** The same if they had just been started with it, so that its wait_for_all applies. */
+    Consensus startingWith(final Roster roster) {
+        return supposing(copy -> copy.startWith(roster));
+    }
+
+    /** The same members if these had no votes. Does not change any state. */
+    Consensus withoutVotesOf(final NodeSet members) {
+        return supposing(copy -> copy.discount(members));
+    }
+
+    /** An equal count that changes independently. */
+    Consensus copy() {
+        return supposing(VoteTally::finishSync);
+    }
+
+    private Consensus supposing(final Consumer<VoteTally> change) {
         final TreeMap<NodeId, VoteTally> copies = new TreeMap<>();
         tallies.forEach((node, tally) -> copies.put(node, VoteTally.of(tally.state())));
-        copies.values().forEach(copy -> copy.follow(roster));
+        copies.values().forEach(change);
         final Consensus supposed = new Consensus(copies);
         supposed.settle();
         return supposed;

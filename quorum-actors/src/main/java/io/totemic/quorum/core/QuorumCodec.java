@@ -22,7 +22,8 @@ import java.util.TreeMap;
  * <p>Corosync's functions: 0 nodeinfo (node u32 at 16, 0 for the device; votes u32, expected votes u32, flags u32), 1
  * reconfigure (node u32 at 16, value u32, parameter u8; padding, in which we write a ticket u32 at 28). Functions of
  * our own: 64 state of a vote count, 65 window expired, 66 modes changed, 67 what a node knows of the roster, 68 the
- * roster that it wants, 69 its promise to follow a roster.
+ * roster that it wants, 69 its promise to follow a roster, 70 its claim to a cluster, 71 that it has stored an
+ * identity.
  */
 final class QuorumCodec {
 
@@ -40,6 +41,8 @@ final class QuorumCodec {
     private static final int ROSTER_RECORD = VOTEQUORUM + 67;
     private static final int ROSTER_WANTED = VOTEQUORUM + 68;
     private static final int ROSTER_PLEDGED = VOTEQUORUM + 69;
+    private static final int CLAIM = VOTEQUORUM + 70;
+    private static final int IDENTITY_STORED = VOTEQUORUM + 71;
 
     private static final int TWO_NODE = 1;
     private static final int WAIT_FOR_ALL = 2;
@@ -96,6 +99,16 @@ final class QuorumCodec {
         if (message instanceof QuorumMessage.RosterPledged promise) {
             final byte[] whole = new byte[HEADER_BYTES + 16];
             begin(whole, ROSTER_PLEDGED).putLong(promise.number()).putLong(promise.ringSeq());
+            return whole;
+        }
+        if (message instanceof QuorumMessage.Claim claim) {
+            final byte[] whole = new byte[HEADER_BYTES + RosterCodec.CLAIM_BYTES];
+            RosterCodec.put(begin(whole, CLAIM), claim);
+            return whole;
+        }
+        if (message instanceof QuorumMessage.IdentityStored stored) {
+            final byte[] whole = new byte[HEADER_BYTES + 8];
+            begin(whole, IDENTITY_STORED).putLong(stored.ringSeq());
             return whole;
         }
         return encodeState((TallyState) message);
@@ -185,7 +198,9 @@ final class QuorumCodec {
                     TALLY_STATE,
                     ROSTER_RECORD,
                     ROSTER_WANTED,
-                    ROSTER_PLEDGED -> true;
+                    ROSTER_PLEDGED,
+                    CLAIM,
+                    IDENTITY_STORED -> true;
             default -> false;
         };
     }
@@ -212,6 +227,8 @@ final class QuorumCodec {
                         case TALLY_STATE -> tallyState(sender, bytes);
                         case ROSTER_RECORD -> RosterCodec.getRecord(bytes);
                         case ROSTER_WANTED -> rosterWanted(bytes);
+                        case CLAIM -> RosterCodec.getClaim(bytes);
+                        case IDENTITY_STORED -> new QuorumMessage.IdentityStored(bytes.getLong());
                         case ROSTER_PLEDGED -> new QuorumMessage.RosterPledged(bytes.getLong(), bytes.getLong());
                         default -> null;
                     };

@@ -17,6 +17,8 @@ public sealed interface QuorumMessage
                 QuorumMessage.ModesChanged,
                 QuorumMessage.RosterWanted,
                 QuorumMessage.RosterPledged,
+                QuorumMessage.Claim,
+                QuorumMessage.IdentityStored,
                 RosterRecord,
                 TallyState {
 
@@ -62,4 +64,18 @@ public sealed interface QuorumMessage
 
     /** The sender has stored its promise for the roster with this number, made on the ring with this sequence. */
     record RosterPledged(long number, long ringSeq) implements QuorumMessage {}
+
+    /**
+     * Which cluster the sender takes itself for a node of, and how far that can be trusted.
+     *
+     * @param randomBits see {@link NodeMemory#randomBits}
+     * @param hasData whether it has replicated data
+     * @param isConfirmed whether it has been quorate with its file, and with most nodes, since its start
+     * @param isDamaged see {@link NodeMemory#isDamaged}; until it has been quorate
+     */
+    record Claim(Identity identity, long randomBits, boolean hasData, boolean isConfirmed, boolean isDamaged)
+            implements QuorumMessage {}
+
+    /** The sender has stored the identity that the ring with this sequence proposes. */
+    record IdentityStored(long ringSeq) implements QuorumMessage {}
 }

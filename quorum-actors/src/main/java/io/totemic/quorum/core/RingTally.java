@@ -4,6 +4,9 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -44,6 +47,7 @@ public final class RingTally {
     private boolean isCounting;
     private NodeSet members = NodeSet.EMPTY;
     private RingId ringId;
+    private Capabilities capabilities = Capabilities.NONE;
     private boolean isSynchronised;
     private boolean isSuspended = true;
     private boolean isContributionDue;
@@ -63,9 +67,14 @@ public final class RingTally {
 
     /** The same for a node that had stored {@code record} of the cluster's roster. */
     public RingTally(final VoteQuorumSettings configured, final Optional<RosterRecord> record) {
-        settings = record.map(known -> configured.with(known.agreed())).orElse(configured);
+        this(configured, new NodeMemory(record, false, ClusterId.NONE, 0, () -> false));
+    }
+
+    /** The same for a node with this memory. */
+    public RingTally(final VoteQuorumSettings configured, final NodeMemory memory) {
+        settings = memory.record().map(known -> configured.with(known.agreed())).orElse(configured);
         self = settings.self();
-        rosters = new RosterAgreement(self, record, configured.roster());
+        rosters = new RosterAgreement(self, memory, configured.roster());
         own = VoteTally.starting(settings);
         trackedVotes = settings.trackedVotes();
         device = new QuorumDevice(settings.device().orElse(new DeviceSettings(0, NEVER / 4, NEVER / 4)));
@@ -94,7 +103,9 @@ public final class RingTally {
         isSynchronised = false;
         isSuspended = false;
         isContributionDue = true;
+        capabilities = configuration.capabilities();
         own.beginSync(members);
+        rosters.onNextRing(trackedVotes);
         if (own.isWindowOpen() && own.window() != openWindow) {
             openWindow = own.window();
             windowDeadlineNs = nowNs + settings.windowNs();
@@ -110,7 +121,8 @@ public final class RingTally {
         isContributionDue = false;
         final byte[] contribution = settings.hasProvider()
                 ? QuorumCodec.encode(Stream.concat(
-                                Stream.of(own.state(), nodeInfo(), own.deviceInfo()), rosters.contribution().stream())
+                                Stream.of(own.state(), nodeInfo(), own.deviceInfo()),
+                                rosters.contribution(capabilities).stream())
                         .toList())
                 : new byte[0];
         out.add(new QuorumEffect.Contribute(ringId, contribution));
@@ -232,7 +244,7 @@ public final class RingTally {
             return;
         }
         final QuorumMessage.Reconfigure change = new QuorumMessage.Reconfigure(parameter, node, value, ticket);
-        final String refusal = refusalOf(own, change);
+        final String refusal = refusalOf(rosters.deciding().of(self), change);
         if (refusal != null) {
             out.add(new QuorumEffect.Answer(ticket, new VoteChange.Refused(refusal)));
             return;
@@ -294,9 +306,8 @@ public final class RingTally {
 
     /** What this node knows of the roster is on its disk. */
     public void onStored(final RosterRecord record, final Effects<QuorumEffect> out) {
-        final QuorumMessage promise = isSynchronised ? rosters.onStored(record) : null;
-        if (promise != null) {
-            submit(promise, out);
+        if (isSynchronised) {
+            rosters.onStored(record).forEach(awaited -> submit(awaited, out));
         }
     }
 
@@ -404,7 +415,7 @@ public final class RingTally {
     }
 
     private void track(final Effects<QuorumEffect> out) {
-        if (own.modes().isTrackingExpectedVotes() && own.trackedVotes() > trackedVotes) {
+        if (own.modes().isTrackingExpectedVotes() && own.trackedVotes() != trackedVotes && !rosters.isGuest()) {
             trackedVotes = own.trackedVotes();
             out.add(new QuorumEffect.Track(trackedVotes));
         }
@@ -433,7 +444,15 @@ public final class RingTally {
             addIf(on.isTrackingExpectedVotes(), QuorumStatus.Mode.EXPECTED_VOTES_TRACKING, modes);
             addIf(settings.device().isPresent(), QuorumStatus.Mode.QUORUM_DEVICE, modes);
         }
-        return new QuorumStatus(explanation.verdict(), ringId, members, explanation, nodes, modes);
+        return new QuorumStatus(
+                explanation.verdict(),
+                ringId,
+                members,
+                explanation,
+                nodes,
+                modes,
+                settings.hasProvider() ? rosters.published() : AgreedRoster.NONE,
+                rosters.notices());
     }
 
     private static void addIf(

@@ -5,6 +5,7 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -49,5 +50,38 @@ public record Roster(SortedMap<NodeId, Integer> votes, int expectedVotes, TallyM
 
     int votesOf(final NodeId node) {
         return votes.getOrDefault(node, 0);
+    }
+
+    /** All nodes, also those without a vote. */
+    public NodeSet nodes() {
+        return NodeSet.copyOf(votes.keySet());
+    }
+
+    long votesOf(final NodeSet nodes) {
+        return nodes.asList().stream().mapToLong(this::votesOf).sum();
+    }
+
+    /** Whether these nodes have more than half of the votes of all nodes, whatever the options say. */
+    boolean isMajority(final NodeSet nodes) {
+        return 2 * votesOf(nodes) > votesOf(nodes());
+    }
+
+    /**
+     * Whether these nodes have exactly half of the votes, and the lowest node that has one. Such a half has a node in
+     * common with each other such half, and with each quorate ring.
+     */
+    boolean isDecidingHalf(final NodeSet nodes) {
+        return modes.equals(TallyModes.PLAIN)
+                && expectedVotes == votesOf(nodes())
+                && 2 * votesOf(nodes) == expectedVotes
+                && votes.keySet().stream()
+                        .filter(node -> votesOf(node) > 0)
+                        .limit(1)
+                        .anyMatch(nodes::contains);
+    }
+
+    /** Whether these are more than half of the nodes, whatever votes they have. */
+    boolean hasMostOfItsNodes(final NodeSet nodes) {
+        return 2 * nodes().and(nodes).size() > votes.size();
     }
 }

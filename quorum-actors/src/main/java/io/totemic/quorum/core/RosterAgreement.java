@@ -4,10 +4,16 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.quorum.core.RosterRecord.Pledge;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,19 +33,33 @@ import java.util.TreeMap;
  * <p>Any quorate ring has a member in common with the ring that agreed on the latest roster, which therefore decides.
  * If several promises are known, the latest one counts: an earlier one was not made by all members of its ring, as the
  * member that both rings have in common has not made it.
+ *
+ * <p>The identity of a new cluster is agreed in the same way. {@link ClusterChoice} says whose records count, and
+ * {@link Vetoes} what else a ring needs to be quorate.
  */
 final class RosterAgreement {
 
     private final NodeId self;
+    private final NodeMemory memory;
     private RosterRecord record;
     private Roster wanted;
+    private boolean isConfirmed;
+    private boolean isDamaged;
 
     private long ringSeq;
     private boolean isPossible;
     private boolean isUniform;
+    private List<Claimant> members = List.of();
+    private ClusterChoice choice;
     private RosterRecord latest;
+    /** Whether this node counts by a record that it takes over only if the ring becomes quorate. */
+    private boolean isGuest;
+    /** Null unless all members know identities. */
+    private Vetoes vetoes;
+
     private final TreeMap<NodeId, Roster> wantedBy = new TreeMap<>();
     private final Set<NodeId> promised = new HashSet<>();
+    private final Set<NodeId> identified = new HashSet<>();
     private Pledge change;
     private Consensus current;
     private Consensus next;
@@ -47,18 +67,40 @@ final class RosterAgreement {
     /**
      * The agreement of a node that starts.
      *
-     * @param stored what it had stored; empty if it has never been in a quorate ring
      * @param wanted the roster of its configuration file
      */
-    RosterAgreement(final NodeId self, final Optional<RosterRecord> stored, final Roster wanted) {
+    RosterAgreement(final NodeId self, final NodeMemory memory, final Roster wanted) {
         this.self = self;
+        this.memory = memory;
         this.wanted = wanted;
-        record = stored.orElseGet(() -> RosterRecord.first(wanted));
+        record = memory.record()
+                .orElseGet(() -> RosterRecord.first(wanted).of(new Identity(memory.cluster(), 0, false, false)));
+        latest = record;
+        isDamaged = memory.isDamaged();
     }
 
-    /** What this node contributes to the synchronisation of a ring. */
-    List<QuorumMessage> contribution() {
-        return List.of(record, new QuorumMessage.RosterWanted(wanted));
+    /** What this node contributes to the synchronisation of a ring with these capabilities. */
+    List<QuorumMessage> contribution(final Capabilities capabilities) {
+        final List<QuorumMessage> messages = new ArrayList<>(List.of(record, new QuorumMessage.RosterWanted(wanted)));
+        if (capabilities.has(Capability.CLUSTER_IDENTITY)) {
+            messages.add(new QuorumMessage.Claim(
+                    record.identity(),
+                    memory.randomBits(),
+                    memory.hasReplicatedData().getAsBoolean(),
+                    isConfirmed,
+                    isDamaged));
+        }
+        return messages;
+    }
+
+    /** The next ring begins: a guest counts by its own record again, and by the expected votes that it has stored. */
+    void onNextRing(final int trackedVotes) {
+        if (isGuest) {
+            isGuest = false;
+            latest = record;
+            own().track(trackedVotes);
+            own().startWith(record.agreed());
+        }
     }
 
     /**
@@ -72,58 +114,75 @@ final class RosterAgreement {
             final SortedMap<NodeId, List<QuorumMessage>> contributions,
             final Effects<QuorumEffect> out) {
         ringSeq = newRingSeq;
-        change = null;
-        next = null;
+        identified.clear();
+        members = contributions.entrySet().stream()
+                .flatMap(said -> Claimant.of(said.getKey(), said.getValue()).stream())
+                .toList();
         wantedBy.clear();
-        final TreeMap<NodeId, RosterRecord> records = new TreeMap<>();
-        contributions.forEach((member, messages) -> messages.forEach(message -> {
-            if (message instanceof RosterRecord known) {
-                records.put(member, known);
-            } else if (message instanceof QuorumMessage.RosterWanted wish) {
-                wantedBy.put(member, wish.roster());
-            }
-        }));
+        members.forEach(member -> wantedBy.put(member.node(), member.file()));
         // Builds without this agreement contribute nothing to it.
-        isPossible = records.keySet().equals(contributions.keySet())
-                && wantedBy.keySet().equals(contributions.keySet())
-                && tallies.keySet().containsAll(contributions.keySet());
-        latest = isPossible ? latestOf(records) : record;
-        isUniform = records.values().stream().allMatch(latest::hasSameRoster);
-        final Set<NodeId> outdated = new HashSet<>();
-        if (isPossible && latest.number() > 0) {
-            records.forEach((member, known) -> {
-                if (!latest.hasSameRoster(known)) {
-                    outdated.add(member);
-                    tallies.get(member).follow(latest.agreed());
-                }
-            });
+        isPossible = members.size() == contributions.size() && tallies.keySet().containsAll(contributions.keySet());
+        final boolean hasClaims = isPossible && members.stream().allMatch(member -> member.claim() != null);
+        if (hasClaims) {
+            choice = ClusterChoice.of(members);
+        } else {
+            choice = isPossible
+                    ? ClusterChoice.ignoringIdentities(members, record.identity())
+                    : new ClusterChoice(record, NodeSet.EMPTY, List.of());
         }
+        latest = choice.latest();
+        isUniform = members.stream().allMatch(member -> latest.agreed().equals(countedBy(member)));
+        final Set<NodeId> outdated = isPossible ? recountOutdated(tallies) : Set.of();
         current = new Consensus(tallies);
         current.synchronise(reports(tallies, contributions, outdated));
-        if (isPossible) {
-            if (latest.number() > 0 && !latest.hasSameRoster(record)) {
-                keep(latest.settled(), out);
-            }
-            change = latest.pledge().orElse(null);
-            next = change == null ? null : current.following(change.roster());
-            advance(out);
+        vetoes = hasClaims ? new Vetoes(members, wantedBy, choice, current) : null;
+        change = isPossible ? latest.pledge().orElse(null) : null;
+        next = change == null ? null : current.following(change.roster());
+        isGuest = hasClaims
+                && (isDamaged
+                        || choice.isContested()
+                        || choice.strangers().contains(self)
+                        || !latest.cluster().equals(record.cluster()));
+        if (isPossible && !isGuest) {
+            keepLatest(out);
         }
+        advance(out);
     }
 
-    /** The latest agreed roster that a member knows of, with the latest promise to change it. */
-    private static RosterRecord latestOf(final SortedMap<NodeId, RosterRecord> records) {
-        RosterRecord latest = records.values().iterator().next();
-        for (final RosterRecord known : records.values()) {
-            if (known.number() > latest.number()
-                    || (known.number() == latest.number() && ringOf(known) > ringOf(latest))) {
-                latest = known;
-            }
+    /** Until a roster is agreed, each member counts by its own. */
+    private Roster countedBy(final Claimant member) {
+        if (latest.number() > 0) {
+            return latest.agreed();
         }
-        return latest;
+        return choice.strangers().contains(member.node())
+                ? member.file()
+                : member.record().agreed();
     }
 
-    private static long ringOf(final RosterRecord known) {
-        return known.pledge().map(Pledge::ringSeq).orElse(-1L);
+    private Set<NodeId> recountOutdated(final SortedMap<NodeId, VoteTally> tallies) {
+        final Set<NodeId> outdated = new HashSet<>();
+        for (final Claimant member : members) {
+            final VoteTally tally = tallies.get(member.node());
+            if (choice.strangers().contains(member.node())) {
+                outdated.add(member.node());
+                tally.track(0);
+                tally.startWith(countedBy(member));
+            } else if (latest.number() > 0 && !latest.hasSameRoster(member.record())) {
+                outdated.add(member.node());
+                tally.follow(latest.agreed());
+            }
+        }
+        return outdated;
+    }
+
+    private void keepLatest(final Effects<QuorumEffect> out) {
+        if (isGuest || (latest.number() > 0 && !latest.hasSameRoster(record))) {
+            // A guest may have promised in this cluster, before it had an identity.
+            keep(isGuest ? latest : latest.settled(), out);
+        } else if (!latest.identity().equals(record.identity())) {
+            keep(record.of(latest.identity()), out);
+        }
+        isGuest = false;
     }
 
     /** What the members reported about themselves; those that were outdated have counted again. */
@@ -148,45 +207,84 @@ final class RosterAgreement {
     void onMessage(final NodeId sender, final QuorumMessage message, final Effects<QuorumEffect> out) {
         if (message instanceof QuorumMessage.RosterWanted wish) {
             wantedBy.put(sender, wish.roster());
+            recountFiles();
+        } else if (message instanceof QuorumMessage.IdentityStored stored) {
+            if (stored.ringSeq() == ringSeq) {
+                identified.add(sender);
+            }
         } else if (message instanceof QuorumMessage.RosterPledged promise) {
             if (change != null && promise.number() == latest.number() + 1 && promise.ringSeq() == ringSeq) {
                 promised.add(sender);
             }
         } else {
-            current.onMessage(sender, message);
-            if (next != null) {
-                next.onMessage(sender, message);
-            }
+            countsFor(message).forEach(count -> count.onMessage(sender, message));
         }
         advance(out);
     }
 
-    /** The record is on the disk of this node. Returns the promise that the other members now wait for, or null. */
-    QuorumMessage onStored(final RosterRecord stored) {
-        final boolean isAwaited = change != null
+    private List<Consensus> countsFor(final QuorumMessage message) {
+        final List<Consensus> counts = new ArrayList<>(next == null ? List.of(current) : List.of(current, next));
+        if (vetoes != null) {
+            counts.addAll(vetoes.counts());
+            if (message instanceof QuorumMessage.Reconfigure request
+                    && request.parameter() == QuorumMessage.Parameter.EXPECTED_VOTES
+                    && !deciding().isQuorate()) {
+                // The operator means the counts that stand in the way. By the others, the number may be too high.
+                counts.removeIf(Consensus::isQuorate);
+                vetoes.excuseDamage();
+            }
+        }
+        return counts;
+    }
+
+    private void recountFiles() {
+        if (vetoes != null) {
+            vetoes.recount(latest, current);
+        }
+    }
+
+    /** The record is on the disk of this node. Returns what the other members now wait for. */
+    List<QuorumMessage> onStored(final RosterRecord stored) {
+        final List<QuorumMessage> awaited = new ArrayList<>();
+        if (change != null
                 && change.ringSeq() == ringSeq
                 && stored.number() == latest.number()
-                && stored.pledge().filter(change::equals).isPresent();
-        return isAwaited ? new QuorumMessage.RosterPledged(latest.number() + 1, ringSeq) : null;
+                && stored.pledge().filter(change::equals).isPresent()) {
+            awaited.add(new QuorumMessage.RosterPledged(latest.number() + 1, ringSeq));
+        }
+        if (vetoes != null
+                && !stored.identity().isSettled()
+                && stored.identity().ringSeq() == ringSeq) {
+            awaited.add(new QuorumMessage.IdentityStored(ringSeq));
+        }
+        return awaited;
     }
 
     /** This node wants another roster. The others must be told. */
     void want(final Roster roster) {
+        isConfirmed &= roster.equals(wanted);
         wanted = roster;
     }
 
     private void advance(final Effects<QuorumEffect> out) {
-        if (!isPossible || !current.isQuorate()) {
+        if (!isPossible || choice.isContested()) {
             return;
+        }
+        final Roster wish = commonWish();
+        if (current.isQuorate() ? veto().isPresent() : !mayShrinkTo(change == null ? wish : change.roster())) {
+            return;
+        }
+        if (isGuest && latest.number() > 0) {
+            keepLatest(out);
         }
         if (latest.number() == 0 && change == null && isUniform) {
             // Nothing changes for anybody, but from now on this is known to be the roster of the cluster.
-            latest = new RosterRecord(1, latest.agreed(), Optional.empty());
+            latest = latest.followedBy(latest.agreed());
+            latest = vetoes == null ? latest : latest.of(nextIdentity(latest.identity()));
             keep(latest, out);
         }
-        final Roster wish = commonWish();
         if (change == null && wish != null && !(latest.number() > 0 && wish.equals(latest.agreed()))) {
-            final Consensus supposed = current.following(wish);
+            final Consensus supposed = countBy(wish);
             if (supposed.isQuorate()) {
                 next = supposed;
                 promise(new Pledge(ringSeq, wish), out);
@@ -195,24 +293,90 @@ final class RosterAgreement {
             promise(change.in(ringSeq), out);
         }
         if (change != null && promised.containsAll(wantedBy.keySet()) && next.isQuorate()) {
-            latest = new RosterRecord(latest.number() + 1, change.roster(), Optional.empty());
+            latest = latest.followedBy(change.roster());
             keep(latest, out);
             current = next;
             next = null;
             change = null;
             promised.clear();
+            recountFiles();
             advance(out);
+        } else if (latest.number() > 0 && deciding().isQuorate()) {
+            onQuorate(out);
         }
+    }
+
+    private Consensus countBy(final Roster roster) {
+        return Optional.ofNullable(vetoes)
+                .flatMap(known -> known.countBy(roster))
+                .map(Consensus::copy)
+                .orElseGet(() -> current.following(roster));
+    }
+
+    /** Whether the members may give up the other half of the cluster, as the last of two nodes does. */
+    private boolean mayShrinkTo(final Roster roster) {
+        return vetoes != null
+                && !vetoes.isAnyDamaged()
+                && roster != null
+                && roster.nodes().equals(ring())
+                && latest.number() > 0
+                && latest.agreed()
+                        .isDecidingHalf(Claimant.nodesOf(members.stream()
+                                .filter(member ->
+                                        member.claim().isConfirmed() || latest.hasSameRoster(member.record()))));
+    }
+
+    private void onQuorate(final Effects<QuorumEffect> out) {
+        isDamaged = false;
+        isConfirmed |= latest.agreed().hasMostOfItsNodes(ring())
+                && wanted.equals(wantedBy.get(self))
+                && (vetoes == null || !vetoes.objecting().contains(self));
+        if (vetoes != null) {
+            vetoes.onQuorate();
+            final Identity identity = nextIdentity(latest.identity());
+            if (!identity.equals(latest.identity())) {
+                latest = latest.of(identity);
+                keep(record.of(identity), out);
+            }
+        }
+    }
+
+    /** An identity stays open while a node that may bring the cluster's data has not been seen, and nobody has any. */
+    private Identity nextIdentity(final Identity known) {
+        if (!known.cluster().isKnown()) {
+            // Those that have lost their rosters may still know whose their data is.
+            final ClusterId cluster = members.stream()
+                    .filter(Claimant::isNew)
+                    .map(member -> member.record().cluster())
+                    .filter(ClusterId::isKnown)
+                    .findFirst()
+                    .orElse(new ClusterId((members.get(0).claim().randomBits() + 2 * ringSeq) | 1));
+            return new Identity(cluster, ringSeq, false, false);
+        }
+        final boolean isDue = latest.agreed().nodes().isSubsetOf(ring())
+                || (latest.agreed().hasMostOfItsNodes(ring())
+                        && members.stream().anyMatch(member -> member.claim().hasData()));
+        if (known.isSettled() || !isDue) {
+            return known;
+        }
+        return identified.containsAll(wantedBy.keySet())
+                ? known.settled()
+                : new Identity(known.cluster(), ringSeq, false, false);
+    }
+
+    private NodeSet ring() {
+        return NodeSet.copyOf(wantedBy.keySet());
     }
 
     private void promise(final Pledge pledge, final Effects<QuorumEffect> out) {
         change = pledge;
         promised.clear();
-        keep(new RosterRecord(latest.number(), latest.agreed(), Optional.of(pledge)), out);
+        keep(latest.pledging(pledge), out);
     }
 
     private void keep(final RosterRecord newRecord, final Effects<QuorumEffect> out) {
         record = newRecord;
+        isGuest = false;
         out.add(new QuorumEffect.Keep(newRecord));
     }
 
@@ -227,14 +391,19 @@ final class RosterAgreement {
         if (change == null && (roster.equals(latest.agreed()) || roster.equals(wanted))) {
             return null;
         }
-        final QuorumExplanation now = explanation();
+
         if (!isPossible) {
             return "a member runs a build that cannot change nodes and votes while it runs";
         }
-        if (!now.verdict().isQuorate()) {
-            return "nodes and votes can only change with quorum, and " + now.totalVotes() + " of "
-                    + now.expectedVotes() + " votes are present. If the absent nodes are off for good, first set the"
-                    + " expected votes";
+        if (choice.isContested()) {
+            return RosterNotices.contest(members);
+        }
+        if (!(vetoes == null ? deciding() : current).isQuorate() && !mayShrinkTo(roster)) {
+            return RosterNotices.noChangeWithoutQuorum(explanation());
+        }
+        if (vetoes != null) {
+            // If the files give no quorum, there is none until more nodes have started, and the roster changes then.
+            return null;
         }
         final Consensus supposed = current.following(roster);
         final QuorumExplanation then = supposed.explanation();
@@ -251,7 +420,49 @@ final class RosterAgreement {
 
     /** The vote counts by the roster that decides. */
     Consensus deciding() {
-        return next == null || !current.isQuorate() ? current : next;
+        final Consensus byRosters = next == null || !current.isQuorate() ? current : next;
+        return byRosters.isQuorate() ? veto().map(Vetoes.Veto::count).orElse(byRosters) : byRosters;
+    }
+
+    private Optional<Vetoes.Veto> veto() {
+        return vetoes == null || !current.isQuorate() ? Optional.empty() : vetoes.against(current);
+    }
+
+    /** The cluster that this ring is a part of, with the votes that operators have set by hand. */
+    AgreedRoster published() {
+        final TreeMap<NodeId, Integer> votes = new TreeMap<>(latest.agreed().votes());
+        if (current != null) {
+            current.explanation().votes().forEach(votes::replace);
+        }
+        return new AgreedRoster(latest.cluster(), latest.identity().isSettled(), latest.number(), votes);
+    }
+
+    /** Where this node counts by something other than its file, and what an operator can do. */
+    List<String> notices() {
+        if (current == null) {
+            return List.of();
+        }
+        final List<String> notices = new ArrayList<>();
+        if (choice.isContested()) {
+            notices.add(RosterNotices.contest(members));
+        }
+        final Optional<Vetoes.Veto> veto = veto();
+        final Roster file = wantedBy.getOrDefault(self, wanted);
+        if (veto.isPresent()) {
+            notices.add(RosterNotices.veto(veto.get(), latest.agreed(), current.explanation()));
+        } else if (change != null) {
+            if (!next.isQuorate() || !(current.isQuorate() || mayShrinkTo(change.roster()))) {
+                notices.add(RosterNotices.openChange(latest.agreed(), change.roster(), explanation()));
+            }
+        } else if (latest.number() > 0 && !file.equals(latest.agreed())) {
+            notices.add(RosterNotices.otherFile(file, latest.agreed(), explanation()));
+        }
+        return notices;
+    }
+
+    /** Whether what this node counts by is not to be stored yet. */
+    boolean isGuest() {
+        return isGuest;
     }
 
     /** The vote count of this node by the agreed roster. */
@@ -261,11 +472,11 @@ final class RosterAgreement {
 
     /** The agreed roster, as far as this node knows it. */
     Roster agreed() {
-        return record.agreed();
+        return latest.agreed();
     }
 
     /** Whether the members can agree on rosters, and have done so at least once. */
     boolean isAgreed() {
-        return record.number() > 0;
+        return latest.number() > 0;
     }
 }

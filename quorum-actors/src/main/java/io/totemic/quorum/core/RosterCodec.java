@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.TieBreaker;
 import java.nio.ByteBuffer;
@@ -18,11 +19,20 @@ import java.util.TreeMap;
  */
 final class RosterCodec {
 
+    /** Identity u64, ring sequence u64, random bits u64, flags u32. */
+    static final int CLAIM_BYTES = 28;
+
     private static final int TWO_NODE = 1;
     private static final int WAIT_FOR_ALL = 2;
     private static final int LAST_MAN_STANDING = 4;
     private static final int ALLOW_DOWNSCALE = 8;
     private static final int TRACKING = 16;
+
+    private static final int SETTLED = 1;
+    private static final int RENAMED = 2;
+    private static final int DATA = 4;
+    private static final int CONFIRMED = 8;
+    private static final int DAMAGED = 16;
 
     private RosterCodec() {}
 
@@ -129,5 +139,28 @@ final class RosterCodec {
         return next == null
                 ? null
                 : new RosterRecord(number, agreed, Optional.of(new RosterRecord.Pledge(ringSeq, next)));
+    }
+
+    static void put(final ByteBuffer bytes, final QuorumMessage.Claim claim) {
+        final Identity identity = claim.identity();
+        bytes.putLong(identity.cluster().bits()).putLong(identity.ringSeq()).putLong(claim.randomBits());
+        bytes.putInt((identity.isSettled() ? SETTLED : 0)
+                | (identity.isRenamed() ? RENAMED : 0)
+                | (claim.hasData() ? DATA : 0)
+                | (claim.isConfirmed() ? CONFIRMED : 0)
+                | (claim.isDamaged() ? DAMAGED : 0));
+    }
+
+    static QuorumMessage.Claim getClaim(final ByteBuffer bytes) {
+        final ClusterId cluster = new ClusterId(bytes.getLong());
+        final long ringSeq = bytes.getLong();
+        final long randomBits = bytes.getLong();
+        final int bits = bytes.getInt();
+        return new QuorumMessage.Claim(
+                new Identity(cluster, ringSeq, (bits & SETTLED) != 0, (bits & RENAMED) != 0),
+                randomBits,
+                (bits & DATA) != 0,
+                (bits & CONFIRMED) != 0,
+                (bits & DAMAGED) != 0);
     }
 }

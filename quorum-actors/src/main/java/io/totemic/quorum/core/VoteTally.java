@@ -233,6 +233,25 @@ public final class VoteTally {
         recalculate(true, false);
     }
 
+    /** Like {@link #follow}, for a node that has never been quorate. */
+    void startWith(final Roster roster) {
+        isQuorate = false;
+        nodes.compute(self, (id, own) -> own.withFlag(NodeFlags.QUORATE, false));
+        waitForAll(roster.modes().isWaitForAll());
+        follow(roster);
+    }
+
+    /** Sets the highest expected votes so far, which may have been those of another cluster. */
+    void track(final int votes) {
+        trackedVotes = votes;
+    }
+
+    /** These nodes have no votes from now on; used for hypothetical counts. */
+    void discount(final NodeSet voteless) {
+        nodes.replaceAll((node, entry) -> voteless.contains(node) ? entry.withVotes(0) : entry);
+        recalculate(false, false);
+    }
+
     /** The node has reloaded its configuration. */
     void onModesChanged(final QuorumMessage.ModesChanged change) {
         modes = modes.with(change.isTwoNode(), change.isWaitForAll());

@@ -6,6 +6,7 @@ package io.totemic.quorum.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.quorum.core.RosterHistory.Mistake;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,8 @@ class RosterAgreementTest {
     void shouldNeverLetTwoRingsBeQuorate() {
         int changes = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            final RosterHistory history = new RosterHistory(seed, Mistake.NONE);
+            final RosterHistory history =
+                    new RosterHistory(seed, Mistake.NONE, seed % 2 == 0 ? Capabilities.OWN : Capabilities.NONE);
             assertThat(history.run(STEPS)).as("seed %s", seed).isNull();
             changes += history.changes();
         }
@@ -32,6 +34,7 @@ class RosterAgreementTest {
     @ParameterizedTest
     @CsvSource({"FORGETS_ROSTER, 31", "FORGETS_PROMISE, 12815", "PROMISES_TOO_EARLY, 754"})
     void shouldNoticeWhatNodesDoWrong(final Mistake mistake, final long seed) {
-        assertThat(new RosterHistory(seed, mistake).run(STEPS)).isNotNull();
+        assertThat(new RosterHistory(seed, mistake, Capabilities.NONE).run(STEPS))
+                .isNotNull();
     }
 }

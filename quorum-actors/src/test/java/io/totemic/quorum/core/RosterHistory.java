@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -44,8 +45,8 @@ final class RosterHistory {
         private final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         private final List<SaidMessage> said = new ArrayList<>();
 
-        private Ring(final RingId id, final NodeSet members) {
-            configuration = new RegularConfiguration(id, members, members);
+        private Ring(final RingId id, final NodeSet members, final Capabilities capabilities) {
+            configuration = new RegularConfiguration(id, members, members, capabilities);
         }
     }
 
@@ -165,6 +166,7 @@ final class RosterHistory {
     }
 
     private final Mistake mistake;
+    private final Capabilities capabilities;
     private final SplittableRandom random;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<RingId, Map<Integer, String>> verdicts = new HashMap<>();
@@ -173,7 +175,8 @@ final class RosterHistory {
     private int changes;
     private String violation;
 
-    RosterHistory(final long seed, final Mistake mistake) {
+    RosterHistory(final long seed, final Mistake mistake, final Capabilities capabilities) {
+        this.capabilities = capabilities;
         this.mistake = mistake;
         random = new SplittableRandom(seed);
         final int[] votes = {1, 1, 1, 1, 1};
@@ -291,7 +294,7 @@ final class RosterHistory {
         for (final NodeSet part : parts) {
             if (!part.isEmpty()) {
                 ringSeq += 4;
-                final Ring ring = new Ring(new RingId(part.lowest(), ringSeq), part);
+                final Ring ring = new Ring(new RingId(part.lowest(), ringSeq), part, capabilities);
                 log.append("ring ").append(ringSeq).append(": ").append(part).append('\n');
                 nodes.stream().filter(node -> part.contains(node.id)).forEach(node -> node.enter(ring));
             }

@@ -11,6 +11,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.simulation.DrivenRun;
 import io.totemic.simulation.NodeView;
+import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FaultProfile;
@@ -151,6 +152,12 @@ public final class SimulatedCluster {
     public SimulatedCluster damageDurableState(final int node) {
         run.damageDurableState(NodeId.of(node));
         return this;
+    }
+
+    /** The configuration file and the state directory of the node. Call it before the node's first start. */
+    @InternalApi
+    public SimulatedHost host(final int node) {
+        return run.host(NodeId.of(node));
     }
 
     /** Lets the writes of the node's durable replicas fail until the cluster is healed. */

@@ -212,7 +212,8 @@ public record FaultProfile(
                     .map,
             true);
 
-    private static final List<FaultProfile> ALL = List.of(
+    /** All profiles. */
+    public static final List<FaultProfile> ALL = List.of(
             DEFAULT,
             CALM,
             LOSS,

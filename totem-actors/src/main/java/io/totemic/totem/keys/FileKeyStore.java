@@ -6,12 +6,11 @@ package io.totemic.totem.keys;
 
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
-import io.totemic.membership.DurableFile;
+import io.totemic.membership.CheckedFile;
+import io.totemic.membership.StateFiles;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -22,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the key state in the file {@code keys} of the state directory, 12 bytes, little-endian: activation u64, active
+ * Stores the key state in the file {@code keys} of the state directory, a {@link CheckedFile}: activation u64, active
  * u16, retired u16. Also maintains the key file and the one next to it.
  */
 public final class FileKeyStore implements KeyStore {
@@ -30,7 +29,7 @@ public final class FileKeyStore implements KeyStore {
     private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
     private static final int STATE_BYTES = 12;
 
-    private final DurableFile file;
+    private final CheckedFile file;
     private final KeySource source;
     private final Executor blocking;
     private volatile KeyState latest = KeyState.NONE;
@@ -42,19 +41,22 @@ public final class FileKeyStore implements KeyStore {
      * @param blocking runs blocking operations
      */
     public FileKeyStore(final Path directory, final KeySource source, final Executor blocking) {
-        file = new DurableFile(directory, "keys");
+        file = fileOf(StateFiles.in(directory));
         this.source = source;
         this.blocking = blocking;
     }
 
-    /** The stored key state; {@link KeyState#NONE} if there is no file. May block. */
+    /** The file of the key state. */
+    public static CheckedFile fileOf(final StateFiles files) {
+        return new CheckedFile(files, "keys", STATE_BYTES);
+    }
+
+    /** The stored key state; {@link KeyState#NONE} if the file is absent or damaged. May block. */
     public KeyState load() {
-        final byte[] bytes = file.read();
-        if (bytes.length < STATE_BYTES) {
-            return KeyState.NONE;
-        }
-        final ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        return new KeyState(Math.max(0, buffer.getLong()), buffer.getShort() & 0xFFFF, buffer.getShort() & 0xFFFF);
+        return file.read()
+                .map(content -> new KeyState(
+                        Math.max(0, content.getLong()), content.getShort() & 0xFFFF, content.getShort() & 0xFFFF))
+                .orElse(KeyState.NONE);
     }
 
     /**
@@ -86,14 +88,10 @@ public final class FileKeyStore implements KeyStore {
     /** Writes may run out of order, so each writes the latest state. */
     private synchronized void writeLatest() {
         final KeyState state = latest;
-        final byte[] content = new byte[STATE_BYTES];
-        ByteBuffer.wrap(content)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putLong(state.activation())
-                .putShort((short) state.active())
-                .putShort((short) state.retired());
         try {
-            file.write(content);
+            file.write(content -> content.putLong(state.activation())
+                    .putShort((short) state.active())
+                    .putShort((short) state.retired()));
         } catch (final IOException e) {
             TOTEM.error("Keys: {} cannot be stored in {}: {}", state, file, e.getMessage());
         }

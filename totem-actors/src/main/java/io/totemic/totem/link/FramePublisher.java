@@ -5,6 +5,7 @@
 package io.totemic.totem.link;
 
 import io.totemic.membership.MembershipFrames;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.codec.EnvelopeCodec;
@@ -115,14 +116,15 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     }
 
     @Override
-    public void sendNodelist(final NodeId target, final long edition, final boolean isQuestion) {
+    public void sendNodelist(
+            final NodeId target, final ClusterId cluster, final long edition, final boolean isQuestion) {
         if (isQuestion) {
-            sendControl(target, new Nodelist(self, edition, 0, List.of()));
+            sendControl(target, new Nodelist(self, edition, 0, List.of(), cluster));
             return;
         }
         for (int from = 0; from < nodelist.size(); from += NODES_IN_FRAME) {
             final int to = Math.min(from + NODES_IN_FRAME, nodelist.size());
-            sendControl(target, new Nodelist(self, edition, nodelist.size(), nodelist.subList(from, to)));
+            sendControl(target, new Nodelist(self, edition, nodelist.size(), nodelist.subList(from, to), cluster));
         }
     }
 

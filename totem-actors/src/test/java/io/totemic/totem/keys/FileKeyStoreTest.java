@@ -52,9 +52,9 @@ class FileKeyStoreTest {
         assertThat(store().load()).isEqualTo(new KeyState(Long.MAX_VALUE, 0xFFFE, 0x8001));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("keys"))))
                 .isEqualTo("rw-------");
-        assertThat(directory.resolve("keys"))
-                .hasBinaryContent(
-                        new byte[] {-1, -1, -1, -1, -1, -1, -1, 0x7F, (byte) 0xFE, (byte) 0xFF, 1, (byte) 0x80});
+        assertThat(directory.resolve("keys")).binaryContent().hasSize(20).startsWith(new byte[] {
+            -1, -1, -1, -1, -1, -1, -1, 0x7F, (byte) 0xFE, (byte) 0xFF, 1, (byte) 0x80
+        });
     }
 
     /** If the file was cut off or has a negative number in it, the node starts as it does without a file. */

@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.core;
+
+import io.totemic.protocol.group.GroupMember;
+
+/** What one member has reported in a round. */
+record Report(GroupMember member, Version version, boolean isWitnessed, Provenance provenance, Counting counting) {
+    boolean isKnown() {
+        return version.isKnown();
+    }
+
+    /** Whether it has all that it has ever reported as stored. */
+    boolean isIntact() {
+        return isKnown() && provenance.origin() != Provenance.Origin.DAMAGED;
+    }
+
+    /** Whether it can be part of a majority that proves a durable state to be the most recent one. */
+    boolean counts() {
+        return isIntact() && provenance.origin() != Provenance.Origin.REOPENED;
+    }
+
+    boolean hadState() {
+        return provenance.hasServed() || provenance.origin() == Provenance.Origin.DAMAGED;
+    }
+
+    /** Whether its state comes from a file, and has not been in force since. */
+    boolean isFromFile() {
+        return isKnown() && provenance.isRestarted();
+    }
+
+    boolean hasOwner() {
+        return counting.set().cluster().isKnown();
+    }
+
+    /** As if nothing of its file could be read. */
+    Report disregarded() {
+        return new Report(
+                member,
+                Version.UNKNOWN,
+                false,
+                new Provenance(Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0),
+                new Counting(ReplicaSet.NONE, counting.replicas(), false));
+    }
+}

@@ -1,0 +1,17 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership;
+
+/** How a file of the state directory was found. */
+public enum FileCondition {
+    /** There is none. */
+    ABSENT,
+    /** It has format 1, which has no checksum. */
+    UNCHECKED,
+    /** It matches its checksum. */
+    INTACT,
+    /** It does not, or it was written under another name. */
+    DAMAGED
+}

@@ -1,0 +1,38 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.protocol;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The cluster that a ring belongs to, and the nodes that it has agreed on.
+ *
+ * @param cluster its identity; {@link ClusterId#NONE} until it has one, and while the members disagree about it
+ * @param isSettled whether that identity is final
+ * @param number grows with each change of nodes, votes or quorum options
+ * @param votes votes of each node; empty without a quorum provider
+ */
+public record AgreedRoster(ClusterId cluster, boolean isSettled, long number, SortedMap<NodeId, Integer> votes) {
+    /** No votes are counted. */
+    public static final AgreedRoster NONE = new AgreedRoster(ClusterId.NONE, false, 0, new TreeMap<>());
+
+    public AgreedRoster {
+        votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
+    }
+
+    /** All nodes, also those without a vote. */
+    public NodeSet nodes() {
+        return NodeSet.copyOf(votes.keySet());
+    }
+
+    /** The votes of these nodes together. */
+    public long votesOf(final NodeSet nodes) {
+        return nodes.asList().stream()
+                .mapToLong(node -> votes.getOrDefault(node, 0))
+                .sum();
+    }
+}

@@ -1,0 +1,156 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation;
+
+import io.totemic.NodeSettings;
+import io.totemic.StoredState;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.config.ClusterConfig;
+import io.totemic.membership.StateFiles;
+import io.totemic.protocol.NodeId;
+import io.totemic.totem.reload.ConfigurationFile;
+import io.totemic.totem.reload.core.Reading;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * The host of a node as an operator sees it: a whole configuration file, and a state directory with the bytes that
+ * production writes. The node opens both with the code of production.
+ */
+@InternalApi
+public final class SimulatedHost {
+    /** Begins the names of the files of durable replicas. */
+    public static final String REPLICAS = "replicas/";
+
+    /** A simulated start takes no time, so rings follow each other faster than real ones. The calendar keeps up. */
+    private static final long NS_PER_MS_OF_DAY = 100_000;
+
+    private final NodeId node;
+    private final SimulatedScheduling scheduling;
+    private final SimulatedDisk disk;
+    private final TreeMap<String, byte[]> files = new TreeMap<>();
+    private ClusterConfig config;
+    private long firstDayMs = 1L << 35;
+    private String refusal = "";
+
+    SimulatedHost(
+            final NodeId node,
+            final SimulatedScheduling scheduling,
+            final SimulatedDisk disk,
+            final ClusterConfig config) {
+        this.node = node;
+        this.scheduling = scheduling;
+        this.disk = disk;
+        this.config = config;
+    }
+
+    /** The configuration file. */
+    public ClusterConfig config() {
+        return config;
+    }
+
+    /** Replaces the configuration file, which the node reads at its next start or reload. */
+    public void edit(final ClusterConfig edited) {
+        config = edited;
+    }
+
+    /** Sets the calendar ahead. */
+    public void skip(final Duration time) {
+        firstDayMs += time.toMillis();
+    }
+
+    /** A copy of the state directory, by the names of its files. */
+    public SortedMap<String, byte[]> copyDirectory() {
+        final TreeMap<String, byte[]> copy = new TreeMap<>();
+        files.forEach((name, content) -> copy.put(name, content.clone()));
+        disk.replicas().copy().forEach((name, content) -> copy.put(REPLICAS + name, content));
+        return copy;
+    }
+
+    /** Replaces the state directory of a node that is down. */
+    public void putDirectory(final SortedMap<String, byte[]> directory) {
+        files.clear();
+        disk.replicas().lose();
+        directory.forEach((name, content) -> {
+            if (name.startsWith(REPLICAS)) {
+                disk.replicas().put(name.substring(REPLICAS.length()), content);
+            } else {
+                files.put(name, content.clone());
+            }
+        });
+    }
+
+    /** Why the last start has failed; empty if it has not. */
+    public String refusal() {
+        return refusal;
+    }
+
+    /** The small files of the state directory. */
+    public StateFiles files() {
+        return new StateFiles() {
+            @Override
+            public Optional<byte[]> read(final String name) {
+                return Optional.ofNullable(files.get(name));
+            }
+
+            @Override
+            public void write(final String name, final byte[] content) {
+                files.put(name, content);
+            }
+
+            @Override
+            public void rename(final String name, final String newName) {
+                Optional.ofNullable(files.remove(name)).ifPresent(content -> files.put(newName, content));
+            }
+
+            @Override
+            public String pathOf(final String name) {
+                return "state/" + name;
+            }
+        };
+    }
+
+    /** Opens the state directory for a start; empty if the node refuses it. */
+    Optional<StoredState> open(final Executor blocking) {
+        refusal = "";
+        final boolean hasDurableState =
+                disk.replicas().copy().keySet().stream().anyMatch(name -> name.endsWith(".state"));
+        try {
+            return Optional.of(StoredState.open(
+                    files(),
+                    config,
+                    node,
+                    hasDurableState,
+                    blocking,
+                    () -> firstDayMs + scheduling.nowNs() / NS_PER_MS_OF_DAY));
+        } catch (final UncheckedIOException refused) {
+            refusal = refused.getMessage();
+            return Optional.empty();
+        }
+    }
+
+    /** The configuration file as this node reloads it. */
+    ConfigurationFile fileOf(final Supplier<TotemicNode> running) {
+        return () -> {
+            final ClusterConfig read = config;
+            final TotemicNode reader = running.get();
+            return reader.refusalOf(read)
+                    .thenApply(rule -> rule.isEmpty()
+                            ? new Reading.Ready(
+                                    () -> reader.reconfigure(read),
+                                    NodeSettings.quorumSettings(read, node)
+                                            .roster()
+                                            .toString(),
+                                    true)
+                            : new Reading.Refused(rule));
+        };
+    }
+}
