@@ -141,6 +141,19 @@ final class RunningSettings implements ConfigurationFile {
     }
 
     @Override
+    public long version() {
+        return running().totem().configVersion();
+    }
+
+    @Override
+    public void onOutdated(final long higherVersion) {
+        CFG.warn(
+                "This node was started with config_version {}, but other nodes have {}: update its configuration",
+                Long.toUnsignedString(version()),
+                Long.toUnsignedString(higherVersion));
+    }
+
+    @Override
     public CompletionStage<Reading> read() {
         return CompletableFuture.completedFuture(new Reading.NoFile());
     }

@@ -132,8 +132,8 @@ class ReloadedClusterTest {
     void shouldNameWhatItCannotChange() throws Exception {
         final String cluster = cluster(2, 1000);
         assertThat(refusals(cluster.replace("= reloaded", "= other")))
-                .containsExactly(
-                        "node 1: totemic.cluster: totem.cluster_name is other, which needs a restart of the" + " node");
+                .containsExactly("node 1: totemic.cluster: totem.cluster_name is other, which needs a restart of all"
+                        + " nodes: stop them together, as a rolling restart loses quorum");
         assertThat(refusals(cluster.replace("token = 1000", "token = x")))
                 .singleElement()
                 .asString()

@@ -31,7 +31,6 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
     private static final String CLIENTS = "totemic.corosync_clients";
 
     private static final String AUTOMATIC = "auto";
-    private static final String NEEDS_RESTART = ", which needs a restart of the node";
 
     private record Line(int number, String key, String value) {
 
@@ -119,7 +118,11 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
         if (!refuse(written, setting.keys(), changes)) {
             // It follows from other settings, as the default of a port does from the link that is used.
             changes.add(new ConfigChange.NeedsRestart(new ConfigProblem(
-                    later.file, 0, setting.keys().get(0), "would be " + setting.in(later.config) + NEEDS_RESTART)));
+                    later.file,
+                    0,
+                    setting.keys().get(0),
+                    "would be " + setting.in(later.config)
+                            + RestartSetting.remedyFor(setting.keys().get(0)))));
         }
     }
 
@@ -170,11 +173,13 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
         }
         final List<ConfigProblem> changed = new ArrayList<>();
         for (final Line line : added) {
-            changed.add(new ConfigProblem(later.file, line.number, line.key, "is " + line.shown() + NEEDS_RESTART));
+            changed.add(new ConfigProblem(
+                    later.file, line.number, line.key, "is " + line.shown() + RestartSetting.remedyFor(line.key)));
         }
         for (final Line line : removed) {
             if (added.stream().noneMatch(each -> each.key.equals(line.key))) {
-                changed.add(new ConfigProblem(later.file, 0, line.key, "is no longer " + line.shown() + NEEDS_RESTART));
+                changed.add(new ConfigProblem(
+                        later.file, 0, line.key, "is no longer " + line.shown() + RestartSetting.remedyFor(line.key)));
             }
         }
         return changed;

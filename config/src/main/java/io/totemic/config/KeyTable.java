@@ -45,6 +45,7 @@ final class KeyTable {
             [totem]
             version | u32 | | | 2..2 | Version of the file format. Required.
             cluster_name | string | | | | Name of the cluster, from which the default multicast address is derived.
+            config_version | u64 | | 0 | 0..18446744073709551615 | Version of this file. A daemon ends if the first nodes that it meets have a higher one; a node in an application warns. 0 is not compared.
             token | u32 | ms | 3000 | 0, 1..1000000000 | Time without a token after which the token is considered lost; each node beyond the second adds token_coefficient. The effective value must be at least 30 ms. Too small: a short pause of a node or of the network breaks the ring. Too large: a failed node is detected late.
             token_coefficient | u32 | ms | 650 | 0..1000000000 | Added to token for each node beyond the second. Too small: large rings lose tokens under load. Too large: a failed node is detected late.
             token_warning | u32 | % | 75 | 0..100 | Percentage of the effective token timeout after which a late token is logged; 0 disables the warning. Too small: many log lines. Too large: no early warning.
@@ -157,7 +158,6 @@ final class KeyTable {
      */
     private static final String RECOGNISED = """
             [totem]
-            config_version | u64 | | versions of the file are not compared between nodes in this version
             nodeid | u32 | | obsolete; ids come from nodelist.node
             threads | u32 | | obsolete; there are no encryption threads
             rrp_mode | string | | obsolete; there is no redundant ring protocol

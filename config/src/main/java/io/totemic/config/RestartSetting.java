@@ -5,6 +5,7 @@
 package io.totemic.config;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -14,6 +15,17 @@ import java.util.function.Function;
  * @param effective what the setting is in a configuration
  */
 record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effective) {
+    /** Nodes that differ in these do not hear each other. */
+    private static final Set<String> OF_ALL_NODES = Set.of(
+            "totem.cluster_name",
+            "totem.interface.mcastport",
+            "totem.interface.linknumber",
+            "totem.interface.ringnumber",
+            "totem.interface.mcastaddr",
+            "totem.secauth",
+            "totem.crypto_cipher",
+            "totem.crypto_hash",
+            "totemic.data_destination");
 
     static final List<RestartSetting> ALL = List.of(
             of(config -> config.totem().clusterName(), "totem.cluster_name"),
@@ -58,5 +70,12 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
     /** What it is in {@code config}. */
     String in(final ClusterConfig config) {
         return effective.apply(config).toString();
+    }
+
+    /** The end of a sentence that says how this key can be changed. */
+    static String remedyFor(final String key) {
+        return OF_ALL_NODES.contains(key)
+                ? ", which needs a restart of all nodes: stop them together, as a rolling restart loses quorum"
+                : ", which needs a restart of the node";
     }
 }

@@ -39,6 +39,7 @@ import java.util.Objects;
  * @param netmtuBytes maximum length of a frame
  * @param cancelTokenHoldOnRetransmit whether a requested retransmission ends the token hold
  * @param mcastPort UDP port of the link that is used
+ * @param configVersion version of the file, unsigned; 0 if it has none
  */
 public record TotemConfig(
         int version,
@@ -65,7 +66,8 @@ public record TotemConfig(
         int missCountConst,
         int netmtuBytes,
         boolean cancelTokenHoldOnRetransmit,
-        int mcastPort) {
+        int mcastPort,
+        long configVersion) {
 
     public TotemConfig {
         Objects.requireNonNull(clusterName, "clusterName");
@@ -76,6 +78,62 @@ public record TotemConfig(
         require(consensusMs >= joinMs, "consensusMs", consensusMs);
         require(windowSizeMessages >= 1, "windowSizeMessages", windowSizeMessages);
         require(maxMessages >= 1, "maxMessages", maxMessages);
+    }
+
+    /** The settings of a file without a version. */
+    public TotemConfig(
+            final int version,
+            final String clusterName,
+            final int configuredTokenMs,
+            final int tokenCoefficientMs,
+            final int tokenMs,
+            final int tokenWarningPercent,
+            final int tokenRetransmitsBeforeLoss,
+            final int tokenRetransmitMs,
+            final int holdMs,
+            final int joinMs,
+            final int sendJoinMs,
+            final int consensusMs,
+            final int mergeMs,
+            final int failRecvConst,
+            final int seqnoUnchangedConst,
+            final int heartbeatFailuresAllowed,
+            final int maxNetworkDelayMs,
+            final int heartbeatMs,
+            final int windowSizeMessages,
+            final int maxMessages,
+            final int acceleratedWindowMessages,
+            final int missCountConst,
+            final int netmtuBytes,
+            final boolean cancelTokenHoldOnRetransmit,
+            final int mcastPort) {
+        this(
+                version,
+                clusterName,
+                configuredTokenMs,
+                tokenCoefficientMs,
+                tokenMs,
+                tokenWarningPercent,
+                tokenRetransmitsBeforeLoss,
+                tokenRetransmitMs,
+                holdMs,
+                joinMs,
+                sendJoinMs,
+                consensusMs,
+                mergeMs,
+                failRecvConst,
+                seqnoUnchangedConst,
+                heartbeatFailuresAllowed,
+                maxNetworkDelayMs,
+                heartbeatMs,
+                windowSizeMessages,
+                maxMessages,
+                acceleratedWindowMessages,
+                missCountConst,
+                netmtuBytes,
+                cancelTokenHoldOnRetransmit,
+                mcastPort,
+                0);
     }
 
     /**
@@ -137,7 +195,8 @@ public record TotemConfig(
                 missCountConst,
                 running.netmtuBytes,
                 cancelTokenHoldOnRetransmit,
-                running.mcastPort);
+                running.mcastPort,
+                configVersion);
     }
 
     private static void require(final boolean holds, final String name, final int value) {

@@ -4,6 +4,8 @@
  */
 package io.totemic.config;
 
+import java.math.BigInteger;
+
 /**
  * Section totem: validates the rules between its keys and computes its effective values.
  *
@@ -218,6 +220,7 @@ final class TotemSection {
                 totem.integer("miss_count_const"),
                 totem.integer("netmtu"),
                 totem.isOn("cancel_token_hold_on_retransmit"),
-                link.integer("mcastport") + (link.isSet("mcastport") ? 0 : linkNumber));
+                link.integer("mcastport") + (link.isSet("mcastport") ? 0 : linkNumber),
+                new BigInteger(totem.text("config_version")).longValue());
     }
 }

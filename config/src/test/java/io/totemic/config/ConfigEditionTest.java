@@ -109,7 +109,9 @@ class ConfigEditionTest {
     @Test
     void shouldNameTheLineOfASettingThatNeedsARestart() {
         assertThat(refusals("cluster_name: lab", "cluster_name: other"))
-                .containsExactly("c.conf:3: totem.cluster_name is other, which needs a restart of the node");
+                .containsExactly(
+                        "c.conf:3: totem.cluster_name is other, which needs a restart of all nodes: stop them together,"
+                                + " as a rolling restart loses quorum");
         assertThat(refusals("token: 1000", "token: 1000\nnetmtu: 1400"))
                 .containsExactly("c.conf:6: totem.netmtu is 1400, which needs a restart of the node");
         assertThat(refusals("provider: corosync_votequorum", ""))
@@ -131,7 +133,9 @@ class ConfigEditionTest {
         assertThat(ConfigEdition.of("c.conf", TEXT).changesTo(ConfigEdition.of("c.conf", other)))
                 .filteredOn(ConfigChange.NeedsRestart.class::isInstance)
                 .map(change -> ((ConfigChange.NeedsRestart) change).setting().toString())
-                .containsExactly("c.conf: totem.interface.mcastport would be 5406, which needs a restart of the node");
+                .containsExactly("c.conf: totem.interface.mcastport would be 5406, which needs a restart of all nodes:"
+                        + " stop them together,"
+                        + " as a rolling restart loses quorum");
     }
 
     @Test

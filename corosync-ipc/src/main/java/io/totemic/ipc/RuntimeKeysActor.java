@@ -80,7 +80,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
         final TreeMap<String, CmapValue> keys = new TreeMap<>();
         for (final NodeId joined : isFirst ? news.status().members() : news.joined()) {
             final String prefix = "runtime.members." + joined + ".";
-            keys.put(prefix + "config_version", CmapValue.u64(0));
+
             keys.put(prefix + "ip", CmapValue.string("r(" + cluster.link() + ") ip(" + cluster.text(joined) + ") "));
             keys.put(prefix + "join_count", CmapValue.u32(joins.merge(joined, 1, Integer::sum)));
             keys.put(prefix + "status", CmapValue.string("joined"));
@@ -90,6 +90,9 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
         }
         if (news.isCounted()) {
             addVotes(keys, news.status());
+        }
+        if (isFirst) {
+            configuration.publishVersions(news.status().members());
         }
         cmap.tell(new Cmap.Publish(keys));
         if (isFirst) {

@@ -13,6 +13,7 @@ import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.core.tool.ClusterNames;
 import io.totemic.journal.HostConditions;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,6 +39,7 @@ public final class ServedConfiguration {
     private volatile NodeId self;
     private ActorRef<Cmap.Command> cmap;
     private SortedMap<String, CmapValue> keys = Collections.emptySortedMap();
+    private SortedMap<NodeId, Long> versions = Collections.emptySortedMap();
     private volatile ClusterAddresses addresses;
     private volatile HostConditions host;
 
@@ -116,6 +118,20 @@ public final class ServedConfiguration {
         publish(STATUS, CmapValue.integer(CmapType.I32, OK));
         publish(TOTEM_RELOADING, CmapValue.u8(0));
         publish(RELOADING, CmapValue.u8(0));
+    }
+
+    /** The members have told the {@code config_version} of their files. */
+    public synchronized void changeVersions(final SortedMap<NodeId, Long> told) {
+        versions = told;
+        publishVersions(NodeSet.copyOf(told.keySet()));
+    }
+
+    /** Writes the versions of these nodes to the map, in the order in which they were told. */
+    synchronized void publishVersions(final NodeSet nodes) {
+        if (cmap != null) {
+            nodes.forEach(node -> publish(
+                    "runtime.members." + node + ".config_version", CmapValue.u64(versions.getOrDefault(node, 0L))));
+        }
     }
 
     private void publish(final String key, final CmapValue value) {

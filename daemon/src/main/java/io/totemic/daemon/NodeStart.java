@@ -193,7 +193,12 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             }
             MAIN.info("HTTP on {}", running.get().httpUrl());
             running.get().httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
+            final CompletableFuture<String> outdated = file.whenOutdated().toCompletableFuture();
+            file.whenOutdated().thenRunAsync(running.get()::stop);
             running.get().awaitEnd();
+            if (outdated.isDone()) {
+                throw new StartFailure(ExitStatus.CONFIGURATION, outdated.join());
+            }
             // Only after a signal does a node terminate without a failure. The thread of the signal ends the process.
             Thread.currentThread().join(ENDING_BY_SIGNAL_MS);
             return ExitStatus.OK;

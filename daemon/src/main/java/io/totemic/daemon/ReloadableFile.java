@@ -12,6 +12,7 @@ import io.totemic.config.ConfigException;
 import io.totemic.config.LoggingConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.ServedConfiguration;
+import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -53,6 +55,9 @@ final class ReloadableFile implements ConfigurationFile {
     private final ExecutorService blocking;
 
     private ConfigEdition running;
+    private final CompletableFuture<String> outdated = new CompletableFuture<>();
+    private volatile long version;
+    private volatile SortedMap<NodeId, Long> versions = new TreeMap<>();
     private volatile TotemicNode node;
     private volatile KeyReload keys;
     private volatile ServedConfiguration clients;
@@ -61,6 +66,7 @@ final class ReloadableFile implements ConfigurationFile {
     ReloadableFile(final Path file, final ConfigEdition running) {
         this.file = file;
         this.running = running;
+        version = running.config().totem().configVersion();
         blocking = Executors.newSingleThreadExecutor(task -> {
             final Thread thread = new Thread(task, "totemic-reload");
             thread.setDaemon(true);
@@ -81,6 +87,36 @@ final class ReloadableFile implements ConfigurationFile {
     /** Reloads change what these clients see, from now on. */
     void tellClients(final ServedConfiguration configuration) {
         clients = configuration;
+        blocking.execute(this::publishVersions);
+    }
+
+    /** Completes with the reason if the node must end, because the others have a later file. */
+    CompletionStage<String> whenOutdated() {
+        return outdated;
+    }
+
+    @Override
+    public long version() {
+        return version;
+    }
+
+    @Override
+    public void onVersions(final SortedMap<NodeId, Long> told) {
+        versions = told;
+        blocking.execute(this::publishVersions);
+    }
+
+    private void publishVersions() {
+        if (clients != null) {
+            clients.changeVersions(versions);
+        }
+    }
+
+    @Override
+    public void onOutdated(final long higherVersion) {
+        blocking.execute(() -> outdated.complete("Received config version (" + Long.toUnsignedString(higherVersion)
+                + ") is different than my config version (" + Long.toUnsignedString(version) + ")! Exiting. Copy "
+                + file + " from another node"));
     }
 
     @Override
@@ -144,6 +180,7 @@ final class ReloadableFile implements ConfigurationFile {
 
     /** Called on the ring loop, at the same place in the order on all members. */
     private void apply(final Next next) {
+        version = next.edition().config().totem().configVersion();
         if (next.isClusterChanged()) {
             node.reconfigure(next.edition().config()).whenComplete((done, failure) -> {
                 if (failure != null) {

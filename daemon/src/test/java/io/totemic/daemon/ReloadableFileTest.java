@@ -139,8 +139,9 @@ class ReloadableFileTest {
     @Test
     void shouldNameWhatItCannotChange() throws Exception {
         assertThat(refusals("cluster_name: alone", "cluster_name: other"))
-                .containsExactly(
-                        "node 1: " + file + ":3: totem.cluster_name is other, which needs a restart of the node");
+                .containsExactly("node 1: " + file
+                        + ":3: totem.cluster_name is other, which needs a restart of all nodes: stop"
+                        + " them together, as a rolling restart loses quorum");
         assertThat(refusals("token: 1000", "token: x"))
                 .singleElement()
                 .asString()

@@ -4,7 +4,9 @@
  */
 package io.totemic.totem.reload;
 
+import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.core.Reading;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -29,4 +31,15 @@ public interface ConfigurationFile {
         return CompletableFuture.completedFuture(
                 new Reading.Refused("this node was started from a configuration file: reload the files instead"));
     }
+
+    /** The {@code config_version} that is in force; 0 for none. Called on the ring loop. */
+    default long version() {
+        return 0;
+    }
+
+    /** The members have told their versions. Called on the ring loop, must not block. */
+    default void onVersions(final SortedMap<NodeId, Long> versions) {}
+
+    /** The first nodes that this one has met have a higher version. Called on the ring loop, must not block. */
+    default void onOutdated(final long higherVersion) {}
 }

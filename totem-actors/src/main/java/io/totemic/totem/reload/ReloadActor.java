@@ -6,6 +6,7 @@ package io.totemic.totem.reload;
 
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
@@ -18,10 +19,12 @@ import io.totemic.totem.RingProbe;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
+import io.totemic.totem.reload.core.ConfigVersions;
 import io.totemic.totem.reload.core.Reading;
 import io.totemic.totem.reload.core.ReloadAgreement;
 import io.totemic.totem.reload.core.ReloadEffect;
 import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.totem.reload.core.WantedReloads;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,6 +49,8 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
     private static final Logger CFG = LoggerFactory.getLogger("totemic.CFG");
 
     private final ReloadAgreement core;
+    private final ConfigVersions versions;
+    private final WantedReloads wanted = new WantedReloads(TIMEOUT.toNanos());
     private final ConfigurationFile file;
     private final RingTime time;
     private final RingProbe probe;
@@ -81,6 +86,7 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
         super(context);
         this.core = core;
         this.file = file;
+        versions = new ConfigVersions(file.version());
         this.time = time;
         this.probe = probe;
         final ActorRef<ProtocolMessage> self = context.getSelf();
@@ -100,6 +106,8 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
                 })
                 .onMessage(ServiceEvent.Synchronised.class, m -> {
                     core.onSynchronised(m.contributions(), effects);
+                    versions.onRing(m.configuration()).ifPresent(this::tellVersion);
+                    file.onVersions(versions.versions());
                     return applied();
                 })
                 .onMessage(ServiceEvent.DeliverySuspended.class, m -> {
@@ -108,7 +116,7 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
                 })
                 .onMessage(ServiceEvent.MessagesDelivered.class, m -> {
                     final long nowNs = time.nowNs();
-                    m.messages().forEach(said -> core.onMessage(said.sender(), said.body(), nowNs, effects));
+                    m.messages().forEach(said -> onMessage(said.sender(), said.body(), nowNs));
                     return applied();
                 })
                 .onMessage(ServiceEvent.CreditReturned.class, m -> this)
@@ -116,6 +124,10 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
                 .onMessage(Reloading.Reload.class, m -> {
                     lastTicket = lastTicket == Integer.MAX_VALUE ? 1 : lastTicket + 1;
                     tickets.put(lastTicket, m.replyTo());
+                    wanted.onWanted(lastTicket, m.proposal(), time.nowNs())
+                            .forEach(replaced -> answer(new ReloadEffect.Answer(
+                                    replaced.ticket(),
+                                    new ReloadResult.TryAgain("a later reload has replaced this one"))));
                     core.onWanted(lastTicket, m.proposal(), effects);
                     return applied();
                 })
@@ -134,6 +146,7 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
                 })
                 .onMessage(Reloading.DeadlineDue.class, m -> {
                     core.onTime(m.nowNs(), effects);
+                    wanted.pollDue(m.nowNs()).forEach(due -> core.onWanted(due.ticket(), due.proposal(), effects));
                     return applied();
                 })
                 .onMessage(Reloading.Wire.class, m -> {
@@ -144,9 +157,22 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
                 .build();
     }
 
+    private void onMessage(final NodeId sender, final byte[] body, final long nowNs) {
+        if (versions.onMessage(sender, body)) {
+            file.onVersions(versions.versions());
+            versions.pollHigher().ifPresent(file::onOutdated);
+        } else {
+            core.onMessage(sender, body, nowNs, effects);
+        }
+    }
+
+    private void tellVersion(final byte[] message) {
+        submit(new ReloadEffect.Submit(message, Guarantee.AGREED));
+    }
+
     private Behavior<ProtocolMessage> applied() {
         effects.drainTo(ReloadEffect::applyTo, this);
-        alarm.set(core.deadlineNs());
+        alarm.set(Math.min(core.deadlineNs(), wanted.deadlineNs()));
         return this;
     }
 
@@ -174,11 +200,15 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
     public void apply(final ReloadEffect.Apply effect) {
         probe.reloaded(effect.reload(), effect.together());
         effect.file().apply().run();
+        versions.onReloaded(file.version()).ifPresent(this::tellVersion);
         CFG.info("Config reloaded by nodes {}", effect.together());
     }
 
     @Override
     public void answer(final ReloadEffect.Answer effect) {
+        if (!wanted.isFinal(effect.ticket(), effect.result(), time.nowNs())) {
+            return;
+        }
         final ActorRef<ReloadResult> asker = tickets.remove(effect.ticket());
         if (asker != null) {
             asker.tell(effect.result());
