@@ -7,6 +7,7 @@ package io.totemic.daemon;
 import io.totemic.daemon.demo.DemoCommand;
 import io.totemic.daemon.demo.DemoNodeCommand;
 import io.totemic.daemon.notify.NotifydCommand;
+import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -31,6 +32,7 @@ public final class Daemon implements Runnable {
     private static final List<String> COMMANDS = List.of(
             "node",
             "status",
+            "state",
             "keygen",
             "rekey",
             "supervise",
@@ -70,6 +72,7 @@ public final class Daemon implements Runnable {
         return switch (name) {
             case "node" -> new NodeCommand();
             case "status" -> new StatusCommand();
+            case "state" -> new StateCommand();
             case "keygen" -> new KeygenCommand();
             case "rekey" -> new RekeyCommand();
             case "supervise" -> new SuperviseCommand();

@@ -25,6 +25,7 @@ class DaemonTest {
                 .containsExactly(
                         "node",
                         "status",
+                        "state",
                         "keygen",
                         "rekey",
                         "supervise",

@@ -1,0 +1,67 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.state;
+
+import io.totemic.protocol.ClusterId;
+import io.totemic.replicated.core.StateLabel;
+import io.totemic.storage.FileDisk;
+import io.totemic.storage.RecordFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The file of a durable state, as far as it can be read without the application's codecs.
+ *
+ * @param label empty if not even that is readable
+ * @param problem what is wrong with the file; empty if nothing is
+ */
+record DurableStateFile(Path path, Optional<StateLabel> label, String problem) {
+    /** Reads the whole file, and checks each record. */
+    static DurableStateFile read(final Path path) {
+        final List<StateLabel> label = new ArrayList<>();
+        String problem;
+        try {
+            final RecordFile.Found found = open(path).readWithFormat((record, format) -> {
+                if (label.isEmpty()) {
+                    label.add(StateLabel.decode(record, format));
+                }
+            });
+            problem = found.condition() == RecordFile.Condition.DAMAGED ? "is damaged: " + found.detail() : "";
+        } catch (final IllegalArgumentException | IllegalStateException unknown) {
+            problem = "cannot be used: " + unknown.getMessage();
+        }
+        return new DurableStateFile(path, label.stream().findFirst(), problem);
+    }
+
+    private static RecordFile open(final Path path) {
+        return new RecordFile(
+                new FileDisk(path.getParent(), Runnable::run),
+                path.getFileName().toString());
+    }
+
+    ClusterId cluster() {
+        return label.map(known -> known.set().cluster()).orElse(ClusterId.NONE);
+    }
+
+    /** Replaces the file in one step by one with the same state, which belongs to no cluster and no node. */
+    void adopt() throws IOException {
+        final RecordFile file = open(path);
+        final List<byte[]> records = new ArrayList<>();
+        final RecordFile.Found found = file.read(records::add);
+        if (found.condition() == RecordFile.Condition.DAMAGED) {
+            throw new IOException(path + " is damaged: " + found.detail());
+        }
+        final StateLabel adopted = label.orElseThrow().adopted();
+        records.set(0, adopted.encode());
+        try {
+            file.replace(adopted.format(), records);
+        } finally {
+            file.close();
+        }
+    }
+}
