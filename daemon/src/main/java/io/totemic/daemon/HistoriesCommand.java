@@ -53,6 +53,9 @@ final class HistoriesCommand implements Callable<Integer> {
     @Option(names = "--from", defaultValue = "1", description = "First seed; ${DEFAULT-VALUE} by default.")
     private long from;
 
+    @Option(names = "--log", description = "Print the log of the nodes.")
+    private boolean isLogged;
+
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final List<Long> failOversNs = new ArrayList<>();
     private int run;
@@ -63,7 +66,9 @@ final class HistoriesCommand implements Callable<Integer> {
         if (seeds < 1) {
             throw new ParameterException(specification.commandLine(), "--seeds is " + seeds + ", must be at least 1");
         }
-        ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+        if (!isLogged) {
+            ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+        }
         final long beganNs = System.nanoTime();
         new Histories(kind, nodes).run(from, seeds, this::onOutcome);
         System.out.printf(

@@ -7,10 +7,12 @@ package io.totemic.simulation.histories;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.DrivenSimulation;
 import io.totemic.simulation.kit.SeedRun;
+import io.totemic.simulation.kit.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Runs histories of one kind, one seed after another, on the thread of the caller. */
@@ -40,16 +42,18 @@ public final class Histories {
      */
     public void run(final long from, final int seeds, final Predicate<Outcome> goesOn) {
         try (DrivenSimulation simulation = new DrivenSimulation()) {
+            final Function<SimulatedCluster, History> begin = kind.prepare(simulation, settings);
             boolean isGoingOn = true;
             for (long seed = from; seed < from + seeds && isGoingOn; seed++) {
-                isGoingOn = goesOn.test(run(simulation, seed));
+                isGoingOn = goesOn.test(run(simulation, seed, begin));
             }
         }
     }
 
-    private Outcome run(final DrivenSimulation simulation, final long seed) {
+    private Outcome run(
+            final DrivenSimulation simulation, final long seed, final Function<SimulatedCluster, History> begin) {
         final SeedRun run = new SeedRun(simulation, seed, settings);
-        final History history = kind.begin(run.cluster());
+        final History history = begin.apply(run.cluster());
         final List<String> violations = new ArrayList<>();
         try {
             violations.addAll(history.run());

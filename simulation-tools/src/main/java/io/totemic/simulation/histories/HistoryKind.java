@@ -4,104 +4,77 @@
  */
 package io.totemic.simulation.histories;
 
+import io.totemic.simulation.ClusterSettings;
+import io.totemic.simulation.DrivenSimulation;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What a history uses, which determines what is checked. */
 public enum HistoryKind {
     /** A replicated state machine with numbers, whose commands and ordered reads must be linearizable. */
-    MAP {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new MapHistory(cluster, false);
-        }
-    },
+    MAP(cluster -> new MapHistory(cluster, false)),
 
     /** A {@code ReplicatedMap}, with everything that its clients and watchers can do. */
-    SHARED_MAP {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new SharedMapHistory(cluster, false);
-        }
-    },
+    SHARED_MAP(cluster -> new SharedMapHistory(cluster, false)),
 
     /**
      * A cluster singleton on nodes that are never late by more than the takeover delay covers: there must never be two
      * instances at once.
      */
-    SINGLETON {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new SingletonHistory(cluster, false);
-        }
-    },
+    SINGLETON(cluster -> new SingletonHistory(cluster, false)),
 
     /**
      * A cluster singleton on nodes with long pauses: tokens must grow, and the time with two instances at once is
      * measured.
      */
-    SINGLETON_PAUSED {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new SingletonHistory(cluster, true);
-        }
-    },
+    SINGLETON_PAUSED(cluster -> new SingletonHistory(cluster, true)),
 
     /**
      * A lock table on nodes that are never late by more than the takeover delay covers: no lock may have two holders
      * that exclude each other, and at the end all locks must be free.
      */
-    LOCK_TABLE {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new LockHistory(cluster, false);
-        }
-    },
+    LOCK_TABLE(cluster -> new LockHistory(cluster, false)),
 
     /** A lock table on nodes with long pauses: tokens must grow, and the time with two holders is measured. */
-    LOCK_TABLE_PAUSED {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new LockHistory(cluster, true);
-        }
-    },
+    LOCK_TABLE_PAUSED(cluster -> new LockHistory(cluster, true)),
 
     /** A durable state through power failures and damaged files: nothing that a client has seen may be lost. */
-    DURABLE {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new DurableHistory(cluster);
-        }
-    },
+    DURABLE(cluster -> new DurableHistory(cluster)),
+
+    /** A durable map and a lock, while an operator reuses, wipes and clones hosts, edits files and changes nodes. */
+    PEOPLE((simulation, settings) -> {
+        final OtherClusters others = new OtherClusters(simulation, settings, Operator.NAME);
+        return cluster -> new PeopleHistory(cluster, others);
+    }),
 
     /** A {@code ReplicatedMap} of 64 MiB, which is sent to a node while clients use it and a fault happens. */
-    LARGE_MAP {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new LargeMapHistory(cluster);
-        }
-    },
+    LARGE_MAP(cluster -> new LargeMapHistory(cluster)),
 
     /** A lock table of 64 MiB, which is sent to a node while clients use it and a fault happens. */
-    LARGE_LOCK_TABLE {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new LargeLockHistory(cluster);
-        }
-    },
+    LARGE_LOCK_TABLE(cluster -> new LargeLockHistory(cluster)),
 
     /** A replicated state on nodes that are restarted one after another: what was answered as done must not be lost. */
-    ROLLING_RESTARTS {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new RollingRestarts(cluster);
-        }
-    };
+    ROLLING_RESTARTS(cluster -> new RollingRestarts(cluster));
 
-    /** The history to run in this cluster, in which all nodes are down. */
-    abstract History begin(SimulatedCluster cluster);
+    @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
+    private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;
+
+    HistoryKind(final Function<SimulatedCluster, History> begin) {
+        this((simulation, settings) -> begin);
+    }
+
+    HistoryKind(final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation) {
+        this.preparation = preparation;
+    }
+
+    /** Does what all seeds share. The result makes the history to run in a cluster in which all nodes are down. */
+    Function<SimulatedCluster, History> prepare(final DrivenSimulation simulation, final ClusterSettings settings) {
+        return preparation.apply(simulation, settings);
+    }
 
     /**
      * The kind with this name, in upper or lower case.
