@@ -38,7 +38,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
             ".*ring\\d_addr", "bond the interfaces if the cluster must survive the loss of one network",
             "totem\\.ip_version", "write addresses into the nodelist if the names have both families",
             "totem\\.interface\\.knet_transport", "let UDP through the firewall",
-            "resources.*", "let systemd feed the watchdog (RuntimeWatchdogSec)",
+            "resources.*", "if Corosync feeds a watchdog, let systemd do that (RuntimeWatchdogSec)",
             "nozzle.*", "move what uses this device to a real interface");
 
     /** Examines the node with this id; with null, the one that has an address of this host. */
