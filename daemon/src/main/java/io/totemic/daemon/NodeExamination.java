@@ -12,10 +12,12 @@ import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
+import io.totemic.daemon.state.StateInspection;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.AeronLinks;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -182,7 +184,23 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
             diagnosis.obstacle("state", "the disk of " + directory + " is nearly full", "free 48 MiB there");
             return;
         }
-        diagnosis.fine("state", directory.toString());
+        try {
+            final List<String> problems =
+                    Files.exists(directory) ? StateInspection.problemsOf(directory, config) : List.of();
+            problems.forEach(problem -> diagnosis.obstacle(
+                    "state",
+                    problem,
+                    "look at it with totemic state show " + directory
+                            + "; totemic state set-aside gives a fresh start"));
+            if (problems.isEmpty()) {
+                diagnosis.fine("state", directory.toString());
+            }
+        } catch (final IOException | UncheckedIOException unreadable) {
+            diagnosis.obstacle(
+                    "state",
+                    directory + " cannot be read: " + unreadable.getMessage(),
+                    "run this as the user of the node");
+        }
     }
 
     private boolean isWritable(final String topic, final Path path, final String key) {

@@ -122,6 +122,9 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             recorder = FlightRecorder.start(
                     StateDirectory.of(config, self), self, config.totem().clusterName());
             NodeLogging.record(recorder);
+            if ("corosync".equals(service) && TrustedPath.isRoot()) {
+                HostReset.follow(configFile, StateDirectory.of(config, self), self);
+            }
             return run(edition, self, NodeTrace.open(traceFile, self, config), recorder, isForClients);
         } catch (final StartFailure failure) {
             if (isLogging) {

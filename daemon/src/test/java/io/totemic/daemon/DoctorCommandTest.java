@@ -92,4 +92,14 @@ final class DoctorCommandTest {
 
         assertThat(said.toString()).contains("OBSTACLE  sbd", "OBSTACLE  dlm").containsPattern(verdict + " +pacemaker");
     }
+
+    @Test
+    void shouldFindDamagedState() throws IOException {
+        write("state/roster_1", "not a roster");
+
+        new NodeExamination(diagnosis, config("secauth: off", LoneNode.freeUdpPort()), new HostProcesses(root))
+                .examine(null);
+
+        assertThat(said.toString()).containsPattern("OBSTACLE +state .*roster_1");
+    }
 }

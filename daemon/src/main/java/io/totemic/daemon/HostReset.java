@@ -1,0 +1,116 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon;
+
+import io.totemic.StoredState;
+import io.totemic.config.WrittenKeys;
+import io.totemic.membership.StateFiles;
+import io.totemic.protocol.NodeId;
+import io.totemic.storage.NodeFolder;
+import io.totemic.storage.StateLock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the packaged node a fresh start when its host was reset by tools that know only Corosync's files. The node
+ * keeps a mark in Corosync's state directory, and a copy of it in its own.
+ *
+ * <p>Source: {@code docs/decisions/0066-reset-of-a-host.md}.
+ *
+ * @param corosync Corosync's state directory
+ * @param own the state directory of the node
+ */
+record HostReset(Path corosync, NodeFolder own) {
+    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Path OF_COROSYNC = Path.of("/var/lib/corosync");
+
+    /** For the service {@code corosync}, before its node opens the state. Nothing here keeps it from starting. */
+    static void follow(final Path configFile, final Path stateDirectory, final NodeId self) {
+        try {
+            final WrittenKeys.Value uuid = WrittenKeys.read(configFile).get("totem.cluster_uuid");
+            new HostReset(OF_COROSYNC, new NodeFolder(stateDirectory, self)).follow(uuid == null ? "" : uuid.text());
+        } catch (final IOException | UncheckedIOException failure) {
+            MAIN.warn(
+                    "A reset of this host may go unnoticed, and then needs totemic state set-aside: {}",
+                    failure.toString());
+        }
+    }
+
+    /**
+     * Sets roster and identity aside if the host was reset. The copy is written last, so this may be interrupted.
+     *
+     * @param uuid what pcs has drawn for the cluster; empty if the file has none
+     */
+    void follow(final String uuid) throws IOException {
+        Files.createDirectories(corosync);
+        Files.createDirectories(own.directory());
+        final Optional<StateLock> lock = StateLock.tryAcquire(own.directory(), own.node());
+        if (lock.isEmpty()) {
+            return;
+        }
+        try {
+            final StateFiles theirs = StateFiles.in(corosync);
+            final StateFiles ours = StateFiles.in(own.directory());
+            // In one directory, the ring sequence is that of this node.
+            final String ring = Files.isSameFile(corosync, own.directory())
+                    ? ""
+                    : theirs.read("ringid_" + own.node())
+                            .map(HexFormat.of()::formatHex)
+                            .orElse("");
+            final String markName = "totemic_" + own.node();
+            final String copyName = "host_" + own.node();
+            final Optional<byte[]> copy = ours.read(copyName);
+            final Optional<byte[]> mark = theirs.read(markName);
+            if (copy.isPresent() && mark.isEmpty()) {
+                // If the mark cannot be written, each start would look like a reset.
+                if (!Files.isWritable(corosync)) {
+                    throw new IOException(corosync + " is not writable");
+                }
+                setAside(ours, corosync + " was emptied");
+            } else if (copy.isPresent() && Arrays.equals(copy.get(), mark.get())) {
+                // Two files that differ are damaged, and prove nothing.
+                final List<String> before =
+                        new String(copy.get(), StandardCharsets.UTF_8).lines().toList();
+                if (!uuid.isEmpty() && !before.contains("cluster_uuid " + uuid)) {
+                    setAside(ours, "totem.cluster_uuid is new");
+                } else if (!ring.isEmpty() && !before.contains("ringid " + ring)) {
+                    setAside(ours, "Corosync has run here meanwhile");
+                }
+            }
+            final byte[] now =
+                    ("format 1\ncluster_uuid " + uuid + "\nringid " + ring + "\n").getBytes(StandardCharsets.UTF_8);
+            theirs.write(markName, now);
+            ours.write(copyName, now);
+        } finally {
+            lock.get().close();
+        }
+    }
+
+    private void setAside(final StateFiles files, final String sign) throws IOException {
+        if (!own.stateFiles().isEmpty()) {
+            MAIN.warn(
+                    "This host seems to have been reset ({}), but the node keeps its cluster: it has durable state. {}",
+                    sign,
+                    StoredState.remedy(own.directory().toString()));
+            return;
+        }
+        final String ending = ".reset-" + System.currentTimeMillis();
+        StoredState.setRosterAside(files, own.node(), ending);
+        MAIN.warn(
+                "This host was reset ({}): roster and cluster identity in {} are set aside with the ending {}",
+                sign,
+                own.directory(),
+                ending);
+    }
+}
