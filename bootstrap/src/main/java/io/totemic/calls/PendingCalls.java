@@ -59,11 +59,12 @@ public final class PendingCalls {
 
     /** One call. The service answers it even if the caller has given up. */
     public final class Call<T> {
-        private final Reply<T> reply = new Reply<>();
+        private final Reply<T> reply;
         private final long bytes;
         private final Fallback<T> fallback;
 
-        private Call(final long bytes, final Fallback<T> fallback) {
+        private Call(final Reply<T> reply, final long bytes, final Fallback<T> fallback) {
+            this.reply = reply;
             this.bytes = bytes;
             this.fallback = fallback;
         }
@@ -145,7 +146,13 @@ public final class PendingCalls {
 
     /** Admits a call of this size and has it sent, or completes it at once by its fallback. */
     public <T> Reply<T> call(final long bytes, final Fallback<T> fallback, final Consumer<Call<T>> send) {
-        final Call<T> call = new Call<>(bytes, fallback);
+        return call(new Reply<>(), bytes, fallback, send);
+    }
+
+    /** The same, with this reply. */
+    public <T> Reply<T> call(
+            final Reply<T> reply, final long bytes, final Fallback<T> fallback, final Consumer<Call<T>> send) {
+        final Call<T> call = new Call<>(reply, bytes, fallback);
         if (admit(call)) {
             send.accept(call);
         } else if (refusal != null) {

@@ -9,34 +9,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A future that notices when its caller gives up: by cancelling it, by a timeout, or by doing so with all stages that
  * depend on it. The service completes it with {@link #deliver}; any other completion counts as giving up.
  */
 @InternalApi
-public final class Reply<T> extends CompletableFuture<T> {
+public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
     private final AtomicInteger dependants = new AtomicInteger();
-    private volatile Runnable onAbandoned;
+    private final AtomicReference<Runnable> onAbandoned = new AtomicReference<>();
+    private volatile boolean isDependant;
     private volatile boolean isAbandoned;
 
-    /** Sets what withdraws the request; it may be run more than once. */
+    /** Sets what withdraws the request. */
     public void onAbandoned(final Runnable action) {
-        onAbandoned = action;
+        onAbandoned.set(action);
         if (isAbandoned) {
-            action.run();
+            abandonIf(true);
         }
     }
 
     /** Completes with the answer; false if the caller has given up. */
     public boolean deliver(final T value) {
-        onAbandoned = null;
+        onAbandoned.set(null);
         return super.complete(value);
     }
 
     /** Completes with a failure. */
     public void fail(final Throwable failure) {
-        onAbandoned = null;
+        onAbandoned.set(null);
         // Handlers see the same exception whether they depend on this stage or on a later one.
         super.completeExceptionally(
                 failure instanceof CompletionException ? failure : new CompletionException(failure));
@@ -60,7 +62,7 @@ public final class Reply<T> extends CompletableFuture<T> {
     private boolean abandonIf(final boolean hasCompleted) {
         if (hasCompleted) {
             isAbandoned = true;
-            final Runnable action = onAbandoned;
+            final Runnable action = onAbandoned.getAndSet(null);
             if (action != null) {
                 action.run();
             }
@@ -70,16 +72,24 @@ public final class Reply<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        final Reply<U> dependant = new Reply<>();
+        return adopt(new Reply<>());
+    }
+
+    /** Makes a stage one of those that wait for this one. */
+    final <U> Reply<U> adopt(final Reply<U> dependant) {
+        dependant.isDependant = true;
         if (!isDone()) {
             dependants.incrementAndGet();
-            dependant.onAbandoned(() -> {
-                if (dependants.decrementAndGet() == 0) {
-                    cancel(false);
-                }
-            });
+            dependant.onAbandoned(this::onDependantGone);
         }
         return dependant;
+    }
+
+    /** A stage in the middle of a chain is not cancelled: its function must still see an answer that has arrived. */
+    private void onDependantGone() {
+        if (dependants.decrementAndGet() == 0 && !abandonIf(isDependant)) {
+            cancel(false);
+        }
     }
 
     // CompletableFuture cancels its timer by a dependent stage, which must not count as interest in the answer.

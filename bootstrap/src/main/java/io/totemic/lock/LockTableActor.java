@@ -267,7 +267,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void onObserved(final Observation<TableState> observation) {
-        if (view == null) {
+        if (view == null && observation.ended().isEmpty()) {
             node.watchMember(observation.view().self(), () -> isMember.set(false));
         }
         view = observation.view();

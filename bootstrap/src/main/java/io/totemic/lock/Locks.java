@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
+import io.totemic.calls.Grant;
 import io.totemic.calls.PendingCalls;
 import io.totemic.lock.LockTable.Attach;
 import io.totemic.lock.LockTable.Close;
@@ -166,7 +167,8 @@ public final class Locks implements AutoCloseable {
 
     /**
      * Requests a lock. Completes with {@link Held} or {@link NotHeld}. If this future is cancelled or times out, the
-     * request is withdrawn, and a grant that was on its way is released.
+     * request is withdrawn, and a grant that was on its way is released. So it is if all stages that depend on it are
+     * given up; if the lock was granted before, their functions still run.
      *
      * @param patience as in {@link LockTable.Acquire}
      * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
@@ -174,7 +176,13 @@ public final class Locks implements AutoCloseable {
     public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
         LockTable.check(key, patience);
         Objects.requireNonNull(mode, "mode");
-        return calls.<Attempt>call(
+        final Grant<Attempt> grant = new Grant<>(dropped -> {
+            if (dropped instanceof Held held && held.key().equals(key)) {
+                held.close();
+            }
+        });
+        return calls.call(
+                grant,
                 0,
                 (cause, explanation) ->
                         new NotHeld(cause == PendingCalls.Cause.FULL ? Reason.FULL : Reason.NOT_SERVING, explanation),

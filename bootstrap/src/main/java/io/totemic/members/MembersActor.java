@@ -90,7 +90,7 @@ final class MembersActor extends AbstractBehavior<Command> {
                         context.messageAdapter(GroupEvent.classOf(), EventReceived::new)),
                 (joined, failure) -> {
                     if (failure != null) {
-                        throw new IllegalStateException("cannot join group " + Members.GROUP, failure);
+                        return new Ended("cannot join group " + Members.GROUP + ": " + failure.getMessage());
                     }
                     return new Joined(joined);
                 });

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.SendOptions;
+import io.totemic.protocol.group.SendResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -69,5 +70,22 @@ class SendLineTest {
         }
         line.onTaken();
         return taken;
+    }
+
+    @Test
+    void shouldRefuseBeyondItsBoundAndAfterItsEnd() {
+        final GroupMember member = new GroupMember(NodeId.of(1), 1);
+        final byte[] payload = new byte[(int) SendLine.WAITING_BYTES_MAX];
+        final CompletableFuture<SendResult> first = new CompletableFuture<>();
+        final CompletableFuture<SendResult> second = new CompletableFuture<>();
+        line.send(new Cpg.Multicast(member, SendOptions.AGREED, payload, first));
+        line.send(new Cpg.Multicast(member, SendOptions.AGREED, payload, second));
+        final List<GroupMember> refused = new ArrayList<>();
+        line.takeRefused(refused::add);
+        line.close(Runnable::run);
+
+        assertThat(refused).containsExactly(member);
+        assertThat(second).isCompletedWithValue(SendResult.TryAgain.INSTANCE);
+        assertThat(first).isCompletedWithValue(SendResult.NotMember.INSTANCE);
     }
 }

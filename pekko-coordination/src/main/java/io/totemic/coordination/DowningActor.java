@@ -92,7 +92,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         self = nameOf(cluster.selfUniqueAddress());
         core = coreFor(TAKEOVER_DELAY_UNKNOWN);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, VerdictReceived::new));
-        context.pipeToSelf(node.takeoverDelay(), Ready::new);
+        context.pipeToSelf(PekkoNode.get(context.getSystem()).whenStarted(), Ready::new);
         context.pipeToSelf(
                 node.join(
                         GROUP_PREFIX + system.name(),
@@ -117,8 +117,8 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         return newReceiveBuilder()
                 .onMessage(Ready.class, m -> {
                     startFailure = m.failure;
-                    hasStarted = m.failure == null;
-                    core = coreFor(hasStarted ? m.takeoverDelay : TAKEOVER_DELAY_UNKNOWN);
+                    hasStarted |= m.failure == null;
+                    core = coreFor(m.failure == null ? m.takeoverDelay : TAKEOVER_DELAY_UNKNOWN);
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
                 })
@@ -132,6 +132,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                     return this;
                 })
                 .onMessage(VerdictReceived.class, m -> {
+                    hasStarted = true;
                     isQuorate = node.replicas().primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
@@ -187,7 +188,8 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         if (!known.containsKey(self)) {
             return this;
         }
-        if (startFailure != null) {
+        // The application may have started it with other settings since.
+        if (startFailure != null && !hasStarted) {
             LOG.error("Leaving the Pekko cluster: the node of Totemic cannot start: {}", startFailure.getMessage());
             cluster.down(cluster.selfAddress());
             return this;

@@ -6,6 +6,9 @@ package io.totemic.coordination;
 
 import io.totemic.Totemic;
 import io.totemic.lock.Locks;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
@@ -29,17 +32,27 @@ final class PekkoNode implements Extension {
     }
 
     private final Totemic node;
+    private final CompletionStage<?> started;
     private Locks locks;
 
     private PekkoNode(final ActorSystem<?> system) {
         node = Totemic.get(system);
-        if (system.settings().config().getBoolean("totemic.pekko.start-node")) {
-            node.start().whenComplete((done, failure) -> {
-                if (failure != null) {
-                    LOG.error("The node of Totemic cannot start: nobody is granted a lease", failure);
-                }
-            });
-        }
+        started =
+                system.settings().config().getBoolean("totemic.pekko.start-node") ? node.start() : node.takeoverDelay();
+        started.whenComplete((done, failure) -> {
+            if (failure != null) {
+                LOG.error("The node of Totemic cannot start: nobody is granted a lease", failure);
+            }
+        });
+    }
+
+    /** The takeover delay at the start. Fails if the node cannot start, unless the application has started it. */
+    CompletionStage<Duration> whenStarted() {
+        return started.thenCompose(done -> node.takeoverDelay())
+                .exceptionallyCompose(
+                        failure -> node.startedWith().toCompletableFuture().isDone()
+                                ? node.takeoverDelay()
+                                : CompletableFuture.failedFuture(failure));
     }
 
     /** That of this actor system. The first call starts the node, unless the application does that. */

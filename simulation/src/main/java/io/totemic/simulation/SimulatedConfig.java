@@ -45,9 +45,6 @@ final class SimulatedConfig {
         });
         text.append("""
                 }
-                totemic {
-                    fencing: external
-                }
                 quorum {
                     provider: corosync_votequorum
                 """);

@@ -103,4 +103,15 @@ final class OutsidersTest {
     private List<String> due(final long now) {
         return outsiders.due(members, onRing, now);
     }
+
+    @Test
+    void shouldWaitLongerAfterTheTimeoutsWereRaised() {
+        final Outsiders raised = new Outsiders("self", 10, 20, 0);
+        raised.onQuorum(true, 0);
+        raised.onTimes(50, 100);
+        raised.onQuorum(false, 0);
+
+        assertThat(raised.due(new TreeMap<>(), new TreeSet<>(), 49)).isEmpty();
+        assertThat(raised.due(new TreeMap<>(), new TreeSet<>(), 50)).containsExactly("self");
+    }
 }

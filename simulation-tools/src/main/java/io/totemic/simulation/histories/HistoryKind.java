@@ -42,6 +42,13 @@ public enum HistoryKind {
     /** A lock table on nodes with long pauses: tokens must grow, and the time with two holders is measured. */
     LOCK_TABLE_PAUSED(cluster -> new LockHistory(cluster, true)),
 
+    /** Locks and a map in the hands of code that blocks, throws, gives up and closes. */
+    CALLERS {
+        @Override
+        History begin(final SimulatedCluster cluster) {
+            return new CallerHistory(cluster);
+        }
+    },
     /** A durable state through power failures and damaged files: nothing that a client has seen may be lost. */
     DURABLE(cluster -> new DurableHistory(cluster)),
 

@@ -1,0 +1,145 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.calls;
+
+import io.totemic.annotation.InternalApi;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A reply that somebody must give back, such as a lock. {@code CompletableFuture} skips the function of a stage that
+ * was cancelled, so an answer that arrives at that moment would be seen by nobody. Here the caller only gets a copy of
+ * each stage: either the request is withdrawn, or the function runs.
+ */
+@InternalApi
+public final class Grant<T> extends Reply<T> {
+    private final Consumer<Object> onDropped;
+
+    /** With what receives the result of a stage that the caller has given up. */
+    public Grant(final Consumer<Object> onDropped) {
+        this.onDropped = onDropped;
+    }
+
+    @Override
+    public <U> CompletableFuture<U> newIncompleteFuture() {
+        return adopt(new Grant<>(onDropped));
+    }
+
+    private static <U> CompletableFuture<U> copyOf(final CompletableFuture<U> stage) {
+        return ((Grant<U>) stage).relay();
+    }
+
+    private CompletableFuture<T> relay() {
+        final Grant<T> copy = new Grant<>(onDropped);
+        final Reply<T> link = (Reply<T>) super.whenComplete((value, failure) -> {
+            if (failure != null) {
+                copy.fail(failure);
+            } else if (!copy.deliver(value)) {
+                onDropped.accept(value);
+            }
+        });
+        return link.adopt(copy);
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenApply(final Function<? super T, ? extends U> step) {
+        return copyOf(super.thenApply(step));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenApplyAsync(final Function<? super T, ? extends U> step) {
+        return copyOf(super.thenApplyAsync(step));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenApplyAsync(
+            final Function<? super T, ? extends U> step, final Executor executor) {
+        return copyOf(super.thenApplyAsync(step, executor));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenAccept(final Consumer<? super T> step) {
+        return copyOf(super.thenAccept(step));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenAcceptAsync(final Consumer<? super T> step) {
+        return copyOf(super.thenAcceptAsync(step));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenAcceptAsync(final Consumer<? super T> step, final Executor executor) {
+        return copyOf(super.thenAcceptAsync(step, executor));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenCompose(final Function<? super T, ? extends CompletionStage<U>> step) {
+        return copyOf(super.thenCompose(step));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenComposeAsync(final Function<? super T, ? extends CompletionStage<U>> step) {
+        return copyOf(super.thenComposeAsync(step));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenComposeAsync(
+            final Function<? super T, ? extends CompletionStage<U>> step, final Executor executor) {
+        return copyOf(super.thenComposeAsync(step, executor));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handle(final BiFunction<? super T, Throwable, ? extends U> step) {
+        return copyOf(super.handle(step));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handleAsync(final BiFunction<? super T, Throwable, ? extends U> step) {
+        return copyOf(super.handleAsync(step));
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handleAsync(
+            final BiFunction<? super T, Throwable, ? extends U> step, final Executor executor) {
+        return copyOf(super.handleAsync(step, executor));
+    }
+
+    @Override
+    public CompletableFuture<T> whenComplete(final BiConsumer<? super T, ? super Throwable> step) {
+        return copyOf(super.whenComplete(step));
+    }
+
+    @Override
+    public CompletableFuture<T> whenCompleteAsync(final BiConsumer<? super T, ? super Throwable> step) {
+        return copyOf(super.whenCompleteAsync(step));
+    }
+
+    @Override
+    public CompletableFuture<T> whenCompleteAsync(
+            final BiConsumer<? super T, ? super Throwable> step, final Executor executor) {
+        return copyOf(super.whenCompleteAsync(step, executor));
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionally(final Function<Throwable, ? extends T> step) {
+        return copyOf(super.exceptionally(step));
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyAsync(final Function<Throwable, ? extends T> step) {
+        return copyOf(super.exceptionallyAsync(step));
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyAsync(
+            final Function<Throwable, ? extends T> step, final Executor executor) {
+        return copyOf(super.exceptionallyAsync(step, executor));
+    }
+}

@@ -1,0 +1,250 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.Group;
+import io.totemic.PayloadCodec;
+import io.totemic.Totemic;
+import io.totemic.calls.Callbacks;
+import io.totemic.lock.DistributedLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
+import io.totemic.lock.Locks.Held;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.members.Members;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.SendOptions;
+import io.totemic.replicated.ExactlyOnce;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.StateMachine;
+import io.totemic.singleton.ClusterSingleton;
+import io.totemic.stream.GroupStreams;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.PoisonPill;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.apache.pekko.stream.javadsl.Sink;
+
+/** Each public type as an application uses it, for {@link ContractTest}. */
+enum PublicService {
+    GROUP {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Group<String> group =
+                    ContractTest.get(node.join("group", String.class, node.spawn(Behaviors.ignore(), "member")));
+            closing.add(group::leave);
+            return code ->
+                    group.multicast("a", SendOptions.SAFE.awaitingDelivery()).thenRun(code);
+        }
+    },
+    STREAM {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return code -> GroupStreams.source(node, "stream", String.class)
+                    .runWith(Sink.head(), node.system())
+                    .thenRunAsync(code, Callbacks.of(node.system()));
+        }
+    },
+    QUORUM {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return code -> node.quorum().status().thenRun(code);
+        }
+    },
+    STATE_MACHINE {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final PayloadCodec<Long> codec = node.codecOf(Long.class);
+            final var replica = node.spawn(
+                    ExactlyOnce.create(node, "divide", new Divide(), ReplicationSettings.of(codec, codec), codec),
+                    "replica");
+            return code -> PublicService.<ReplicatedStateMachine.Answer<Long>>inActor(
+                    node, code, client -> replica.tell(new ReplicatedStateMachine.Execute<>(1L, client)));
+        }
+    },
+    MAP_WRITE {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final ReplicatedMap<String, Long> map = map(node, "written", closing);
+            return code -> map.put("a", 1L).thenRun(code);
+        }
+    },
+    MAP_UPDATE {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final ReplicatedMap<String, Long> map = map(node, "updated", closing);
+            return code -> map.update(freshName(), before -> {
+                code.run();
+                return 1L;
+            });
+        }
+    },
+    LOCKS {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Locks locks = Locks.open(node, "locks");
+            closing.add(locks::close);
+            // One key for all, so that a lock without an owner stops the next use.
+            return code -> locks.acquire("a", Mode.EXCLUSIVE, null).thenAccept(attempt -> {
+                ContractTest.get(((Held) attempt).release());
+                code.run();
+            });
+        }
+    },
+    DISTRIBUTED_LOCK {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final ActorRef<DistributedLock.Command> lock = node.spawn(DistributedLock.create(node, "lock"), "lock");
+            return code -> {
+                final CompletableFuture<ActorRef<DistributedLock.Event>> owner = new CompletableFuture<>();
+                return PublicService.<DistributedLock.Event>inActor(
+                        node,
+                        () -> {
+                            lock.tell(new DistributedLock.Release(owner.join()));
+                            code.run();
+                        },
+                        self -> {
+                            owner.complete(self);
+                            lock.tell(new DistributedLock.Acquire(self));
+                        });
+            };
+        }
+    },
+    ELECTION {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return code -> {
+                final CompletableFuture<Done> elected = new CompletableFuture<>();
+                final CompletionStage<Void> used = elected.thenRun(code);
+                final LeaderElection election = LeaderElection.open(node, freshName(), new LeaderElection.Listener() {
+                    @Override
+                    public void onElected(final Place token) {
+                        elected.complete(Done.getInstance());
+                        used.toCompletableFuture().join();
+                    }
+                });
+                final Runnable close = () -> election.closeAsync().thenRun(() -> elected.cancel(false));
+                closing.add(close);
+                used.whenComplete((done, failure) -> close.run());
+                node.whenTerminated().thenRun(close);
+                return used;
+            };
+        }
+    },
+    SINGLETON {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return code -> {
+                final CompletableFuture<Done> started = new CompletableFuture<>();
+                final CompletionStage<Void> used = started.thenRun(code);
+                final ActorRef<ClusterSingleton.Command<String>> singleton = node.spawn(
+                        ClusterSingleton.create(node, freshName(), () -> {
+                            started.complete(Done.getInstance());
+                            used.toCompletableFuture().join();
+                            return Behaviors.ignore();
+                        }),
+                        "singleton");
+                used.whenComplete((done, failure) -> singleton.tell(new ClusterSingleton.HandOver<>()));
+                // It has no future of its own: what must end is the departure of its node.
+                node.whenTerminated().thenRun(() -> started.cancel(false));
+                return used;
+            };
+        }
+    },
+    MEMBERS {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Members members = Members.open(node, Map.of());
+            closing.add(members::close);
+            return code -> members.view().thenRun(code);
+        }
+    },
+    LEASE {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return code -> {
+                final Lease lease =
+                        LeaseProvider.get(node.system()).getLease("lease", "totemic.pekko.lease", freshName());
+                closing.add(lease::release);
+                final CompletionStage<Boolean> acquired = lease.acquire();
+                return acquired.thenCompose(isGranted -> lease.release()
+                                .thenApply(done -> assertThat(isGranted).isTrue()))
+                        .thenRun(code);
+            };
+        }
+    };
+
+    private static final AtomicLong NAMES = new AtomicLong();
+
+    /** Uses a service once, and runs {@code code} where the service calls the application back. */
+    interface Use {
+        CompletionStage<?> with(Runnable code);
+    }
+
+    /** Fails at 0. */
+    static final class Divide implements StateMachine<Long, Long, Long> {
+        @Override
+        public Long initialState() {
+            return 0L;
+        }
+
+        @Override
+        public Applied<Long, Long> apply(
+                final Long state, final Long command, final GroupMember sender, final Place place) {
+            return new Applied<>(state, 100 / command);
+        }
+    }
+
+    /** Opens the service, and adds what closes it, if anything does. */
+    abstract Use open(Totemic node, List<Runnable> closing);
+
+    private static String freshName() {
+        return "name-" + NAMES.incrementAndGet();
+    }
+
+    private static ReplicatedMap<String, Long> map(
+            final Totemic node, final String name, final List<Runnable> closing) {
+        final ReplicatedMap<String, Long> map =
+                ReplicatedMap.open(node, name, MapSettings.of(String.class, Long.class));
+        closing.add(map::close);
+        return map;
+    }
+
+    /** An actor that sends a request, runs the code at the answer, and stops; sooner if the stage is given up. */
+    private static <T> CompletionStage<?> inActor(
+            final Totemic node, final Runnable code, final Consumer<ActorRef<T>> request) {
+        final CompletableFuture<T> answer = new CompletableFuture<>();
+        final CompletionStage<Void> used = answer.thenRun(code);
+        final ActorRef<T> actor = node.spawn(
+                Behaviors.<T>receive(
+                        (context, message) -> {
+                            answer.complete(message);
+                            return Behaviors.stopped();
+                        },
+                        (context, signal) -> {
+                            answer.cancel(false);
+                            return Behaviors.same();
+                        }),
+                "client");
+        request.accept(actor);
+        used.whenComplete((done, failure) -> Adapter.toClassic(actor).tell(PoisonPill.getInstance(), null));
+        return used;
+    }
+}

@@ -1,0 +1,170 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static io.totemic.lock.LockTable.Mode.EXCLUSIVE;
+import static io.totemic.simulation.kit.SimulatedCluster.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.totemic.TotemicSettings;
+import io.totemic.config.ClusterConfig;
+import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
+import io.totemic.lock.Locks.Attempt;
+import io.totemic.lock.Locks.Held;
+import io.totemic.protocol.QuorumLease;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.PerNode;
+import io.totemic.simulation.kit.Seeds;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.singleton.ClusterSingleton;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
+
+/** Quorum options that can make two parts quorate, and what is granted under them. */
+final class PrimaryRingTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(15);
+
+    private final Set<Integer> instances = new TreeSet<>();
+    private SimulatedCluster cluster;
+    private PerNode<LockTable.Command> tables;
+
+    private void start(final SimulatedCluster given) {
+        cluster = given;
+        instances.clear();
+        tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
+        cluster.spawnOnEach(
+                "singleton",
+                node -> ClusterSingleton.create(node, "it", () -> {
+                    instances.add(node.self().value());
+                    return Behaviors.receive(String.class)
+                            .onSignal(PostStop.class, signal -> {
+                                instances.remove(node.self().value());
+                                return Behaviors.same();
+                            })
+                            .build();
+                }));
+        cluster.start().awaitOneRing().runFor(A_WHILE);
+    }
+
+    private Attempt acquire(final int node) {
+        return cluster.await(new Locks(tables.on(node)).acquire("a", EXCLUSIVE, Duration.ZERO), A_WHILE);
+    }
+
+    private QuorumLease lease(final int node) {
+        return cluster.await(cluster.totemic(node).quorum().lease(), A_WHILE);
+    }
+
+    private void expectPrimary(final int node) {
+        assertThat(lease(node).isHeld()).isTrue();
+        try (Held held = (Held) acquire(node)) {
+            assertThat(held.isHeld()).isTrue();
+        }
+    }
+
+    private void expectOnlyQuorate(final int node) {
+        cluster.expectQuorate(node);
+        assertThat(lease(node).isHeld()).isFalse();
+        assertThat(acquire(node)).asString().contains("NOT_SERVING", "fencing: external");
+        assertThat(instances).doesNotContain(node);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3, totem = "quorum.two_node: 1")
+    void shouldGrantNothingInEitherHalfOfTwoNodes(final SimulatedCluster given) {
+        start(given);
+        cluster.partition(nodes(1), nodes(2)).runFor(A_WHILE);
+        expectOnlyQuorate(1);
+        expectOnlyQuorate(2);
+        cluster.join().runFor(A_WHILE);
+        expectPrimary(2);
+        assertThat(instances).hasSize(1);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2, totem = "quorum.two_node: 1")
+    void shouldGrantWhenAnOperatorVouchesForTheAbsent(final SimulatedCluster given) {
+        start(given);
+        cluster.crash(2).runFor(A_WHILE).totemic(1).quorum().setExpectedVotes(1);
+        cluster.runFor(A_WHILE);
+        expectPrimary(1);
+    }
+
+    @Test
+    void shouldGrantWithExternalFencing() {
+        Seeds.ofCluster(config("quorum.two_node = 1, totemic.fencing = external"))
+                .count(2)
+                .check(given -> {
+                    start(given);
+                    cluster.crash(2).runFor(A_WHILE);
+                    expectPrimary(1);
+                });
+    }
+
+    @Test
+    void shouldHaveNoLeaseInHalvesWithoutAProvider() {
+        Seeds.ofCluster(config("quorum.provider = none")).count(2).check(given -> {
+            start(given);
+            assertThat(lease(1).isHeld()).isTrue();
+            cluster.partition(nodes(1), nodes(2)).runFor(A_WHILE).expectQuorate(1, 2);
+            assertThat(lease(1).isHeld() || lease(2).isHeld()).isFalse();
+            assertThat(acquire(1)).asString().contains("no quorum provider");
+        });
+    }
+
+    private static ClusterConfig config(final String options) {
+        return TotemicSettings.of(ConfigFactory.load(ConfigFactory.parseString("""
+                totemic.node-id = 1
+                totemic.cluster {
+                  totem { cluster_name = two, secauth = off, token = 1000 }
+                  nodelist.node = [{ nodeid = 1, ring0_addr = "127.0.0.1" }, { nodeid = 2, ring0_addr = "127.0.0.2" }]
+                  %s
+                }""".formatted(options))))
+                .cluster();
+    }
+
+    @SimulatedTest(nodes = 5, seeds = 2, totem = "quorum.last_man_standing: 1")
+    void shouldNotFollowTheLastManStanding(final SimulatedCluster given) {
+        start(given);
+        cluster.crash(4, 5).runFor(A_WHILE);
+        expectPrimary(1);
+        cluster.crash(3).partition(nodes(1, 2), nodes(3, 4, 5)).start().runFor(A_WHILE);
+        expectOnlyQuorate(1);
+        expectPrimary(3);
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 2, totem = "quorum.auto_tie_breaker: 1")
+    void shouldKeepTheTieBreakerWhereItWas(final SimulatedCluster given) {
+        start(given);
+        cluster.partition(nodes(1, 2), nodes(3, 4)).runFor(A_WHILE);
+        expectPrimary(1);
+        cluster.join().runFor(A_WHILE).partition(nodes(1), nodes(2, 3, 4)).runFor(A_WHILE);
+        cluster.partition(nodes(1, 4), nodes(2, 3)).runFor(A_WHILE);
+        expectOnlyQuorate(2);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2, totem = "quorum.expected_votes: 1")
+    void shouldNotTrustFewerExpectedVotesThanTheNodelistHas(final SimulatedCluster given) {
+        start(given);
+        cluster.partition(nodes(1), nodes(2, 3)).runFor(A_WHILE).restart(1).runFor(A_WHILE);
+        expectOnlyQuorate(1);
+        expectPrimary(2);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 5, totem = "token: 3000")
+    void shouldWaitForALeaseThatARestartedNodeHasForgotten(final SimulatedCluster given) {
+        start(given);
+        cluster.partition(nodes(1, 2), nodes(3)).runFor(A_WHILE);
+        final QuorumLease first = lease(1);
+        final QuorumLease third = lease(3);
+        cluster.crash(2).partition(nodes(1), nodes(2, 3)).start(2).awaitQuorum(3, A_WHILE);
+        assertThat(first.isHeld()).as("while the others are quorate already").isTrue();
+        cluster.runUntil(third::isHeld, A_WHILE);
+        assertThat(first.isHeld()).isFalse();
+    }
+}
