@@ -109,6 +109,7 @@
     <!-- The one flag that Agrona needs; the launcher's manifest says the same with Add-Opens. The last two silence JDK 25
          about Pekko's use of sun.misc.Unsafe; JDK 17 ignores them. -->
     <totemic.jvm.flags>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</totemic.jvm.flags>
+    <totemic.test.heap>1g</totemic.test.heap>
   </properties>
 
   <dependencyManagement>
@@ -272,7 +273,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${totemic.jvm.flags} -Xmx1g</argLine>
+            <argLine>${totemic.jvm.flags} -Xmx${totemic.test.heap}</argLine>
             <includes>
               <include>**/*Test.*</include>
               <include>**/*Spec.*</include>

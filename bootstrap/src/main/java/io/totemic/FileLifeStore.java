@@ -63,7 +63,11 @@ final class FileLifeStore implements LifeStore {
     }
 
     private synchronized long note(final String group, final Life life) {
-        lives.put(group, life);
+        if (life.equals(Life.NONE) && unlisted.equals(Life.NONE)) {
+            lives.remove(group);
+        } else {
+            lives.put(group, life);
+        }
         return ++changes;
     }
 

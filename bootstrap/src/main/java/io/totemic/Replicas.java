@@ -44,8 +44,9 @@ public final class Replicas {
      * The status of one replica.
      *
      * @param group the group of the replicas; for locks it begins with {@code totemic.lock/}
-     * @param isServing whether this replica executes commands
-     * @param reason why it does not serve; empty if it does
+     * @param isServing whether this replica executes commands. Also true while a new state waits for running nodes
+     *     to open it, as in a rolling deploy
+     * @param reason why it executes no commands; empty if it does
      */
     public record Status(String group, boolean isServing, String reason) {}
 

@@ -17,6 +17,8 @@ import io.totemic.map.ReplicatedMap.CallWrite;
 import io.totemic.map.ReplicatedMap.Close;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.Departed;
+import io.totemic.map.ReplicatedMap.Destroy;
+import io.totemic.map.ReplicatedMap.DestroyDue;
 import io.totemic.map.ReplicatedMap.Drained;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ForRepeater;
@@ -75,11 +77,16 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final long limitBytes;
     private final Repeater<MapState, MapCommand, MapResult, Command<K, V>> replica;
     private final SharedReads<K, V> reads;
+    private final Destruction<K, V> destruction;
     private final Receipts receipts;
     private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
     private final TickTimer<K, V> ticks;
     private final List<MapCalls<K, V>> handles = new ArrayList<>();
     private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
+
+    /** The role by which a refusal is explained: a new map has forgotten nothing. */
+    private Role role = Role.SUSPENDED;
+
     private Stage stage = Stage.OPEN;
     private String ended = "";
 
@@ -111,6 +118,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         reads = new SharedReads<>(timers, settings.patience(), replica, context.getSelf());
         receipts = new Receipts(context, Receipt::new);
         watchers = new Subscribers<>(receipts, (before, now) -> MapEvents.between(before, now, codec));
+        destruction = new Destruction<>(timers, replica, settings.patience());
         ticks = new TickTimer<>(timers);
     }
 
@@ -149,11 +157,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Read<K, V> read) {
             reads.add(read.replyTo()::tell);
         } else if (message instanceof ReadAnswered<K, V> answered) {
-            reads.onAnswer(answered.lastAsked(), answered.answer(), latest.map().role(), codec);
+            reads.onAnswer(answered.lastAsked(), answered.answer(), role, codec);
         } else if (message instanceof ReadAgain<K, V>) {
             reads.ask();
         } else if (message instanceof ReadDue<K, V> due) {
-            reads.onDue(due.due(), latest.map().role());
+            reads.onDue(due.due(), role);
         } else if (message instanceof ReadLocal<K, V> read) {
             read.replyTo().tell(latest.map());
         } else if (message instanceof Attach<K, V> attach) {
@@ -172,6 +180,13 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Close<K, V> && stage == Stage.OPEN) {
             stage = Stage.DRAINING;
             timers.startSingleTimer(new Drained<>(), DRAINED_WITHIN);
+        } else if (message instanceof Destroy<K, V> destroy) {
+            destruction.add(destroy.call());
+            if (!ended.isEmpty()) {
+                destruction.onEnded(ended);
+            }
+        } else if (message instanceof DestroyDue<K, V>) {
+            destruction.onDue();
         } else if (message instanceof Departed<K, V>) {
             return Behaviors.stopped();
         }
@@ -204,10 +219,10 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             return 0;
         }
         return replica.add(new OpenWrite(encoded, limitBytes, answer -> {
-            final Role role = latest.map().role();
+            final Role then = role;
             client.accept(() -> answer instanceof Done<MapResult> done
                     ? OpenWrite.replyTo(keys, done, codec, limitBytes)
-                    : Refusals.of(answer, role));
+                    : Refusals.of(answer, then));
         }));
     }
 
@@ -228,13 +243,19 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         }
         replica.end(ended);
         reads.giveUp(ended);
+        destruction.onEnded(ended);
     }
 
     private void onObserved(final Observation<MapState> observation) {
         if (!observation.ended().isEmpty()) {
+            if (observation.ended().equals(Observation.DESTROYED)) {
+                publish(Snapshot.nothing());
+                handles.forEach(handle -> handle.close(Observation.DESTROYED));
+            }
             end(observation.ended());
         } else if (ended.isEmpty()) {
             final View<MapState> view = observation.view();
+            role = observation.isNew() ? Role.CATCHING_UP : view.role();
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
             ticks.onView(view);
             reads.onObserved(observation);

@@ -10,6 +10,7 @@ import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.ReplicatedMap.Unmet;
 import io.totemic.map.ReplicatedMap.WriteReply;
 import io.totemic.map.ReplicatedMap.Written;
+import io.totemic.replicated.Observation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The calls of one {@link ReplicatedMap} on their way to its actor and back. Safe from any thread. */
@@ -27,12 +29,14 @@ final class MapCalls<K, V> {
 
     private final ActorRef<ReplicatedMap.Command<K, V>> actor;
     private final PendingCalls pending = new PendingCalls();
+    private final Runnable onClose;
     private volatile Snapshot<K, V> latest = Snapshot.nothing();
 
     /** Null while only the actor knows it. */
     private volatile EntryCodec<K, V> codec;
 
-    MapCalls(final ActorRef<ReplicatedMap.Command<K, V>> actor, final EntryCodec<K, V> codec) {
+    MapCalls(final ActorRef<ReplicatedMap.Command<K, V>> actor, final EntryCodec<K, V> codec, final Runnable onClose) {
+        this.onClose = onClose;
         this.actor = actor;
         this.codec = codec;
     }
@@ -52,6 +56,22 @@ final class MapCalls<K, V> {
 
     PendingCalls pending() {
         return pending;
+    }
+
+    void close(final String reason) {
+        if (pending.refuse(reason)) {
+            actor.tell(new ReplicatedMap.Close<>());
+        }
+        onClose.run();
+    }
+
+    Reply<Done> destroy() {
+        final PendingCalls.Fallback<Done> failing = fallback(Reason.UNKNOWN);
+        return pending.call(
+                0,
+                (cause, explanation) ->
+                        explanation.equals(Observation.DESTROYED) ? Done.getInstance() : failing.of(cause, explanation),
+                call -> actor.tell(new ReplicatedMap.Destroy<>(call)));
     }
 
     Reply<Optional<Entry<V>>> get(final K key) {

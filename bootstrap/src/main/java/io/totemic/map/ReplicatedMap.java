@@ -8,6 +8,7 @@ import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.WholeSteps;
+import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
@@ -109,6 +110,10 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     record Close<K, V>() implements Command<K, V> {}
 
+    record Destroy<K, V>(PendingCalls.Call<Done> call) implements Command<K, V> {}
+
+    record DestroyDue<K, V>() implements Command<K, V> {}
+
     record Drained<K, V>() implements Command<K, V> {}
 
     record Departed<K, V>() implements Command<K, V> {}
@@ -177,12 +182,11 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     private final ActorRef<Command<K, V>> actor;
     private final MapCalls<K, V> calls;
-    private final Runnable onClose;
 
     private ReplicatedMap(final ActorRef<Command<K, V>> actor, final EntryCodec<K, V> codec, final Runnable onClose) {
         this.actor = actor;
-        this.onClose = onClose;
-        calls = new MapCalls<>(actor, codec);
+
+        calls = new MapCalls<>(actor, codec, onClose);
         calls.pending().connect(actor, new Attach<>(calls), MapCalls.STOPPED);
     }
 
@@ -317,9 +321,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     /** Begins {@link #closeAsync}, and does not wait. */
     @Override
     public void close() {
-        calls.pending().refuse(MapCalls.CLOSED);
-        onClose.run();
-        actor.tell(new Close<>());
+        calls.close(MapCalls.CLOSED);
     }
 
     /**
@@ -329,5 +331,13 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     public CompletionStage<Done> closeAsync() {
         close();
         return calls.pending().whenStopped();
+    }
+
+    /**
+     * Erases the map on all nodes, with its files, and closes it there. A map that is opened under its name afterwards
+     * is a new one. Fails with {@link Reason#NOT_READY} unless all nodes are up and have it open within the patience.
+     */
+    public CompletionStage<Done> destroy() {
+        return calls.destroy();
     }
 }

@@ -11,9 +11,13 @@ import io.totemic.protocol.Capabilities;
  * What a replica tells the actor that has spawned it, of each change and before the answers that follow from it.
  *
  * @param isLost whether only an operator can make it serve
+ * @param isNew whether it has never begun, and waits for running nodes to open it
  * @param ended why it will never serve again; empty if it may
  * @param capabilities those of its ring
  */
 @InternalApi
 public record Observation<S>(
-        ReplicatedStateMachine.View<S> view, boolean isLost, String ended, Capabilities capabilities) {}
+        ReplicatedStateMachine.View<S> view, boolean isLost, boolean isNew, String ended, Capabilities capabilities) {
+    /** Why a replica has ended that has erased its state, as all others have. */
+    public static final String DESTROYED = "it was destroyed";
+}

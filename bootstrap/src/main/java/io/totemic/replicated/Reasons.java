@@ -47,7 +47,7 @@ final class Reasons {
     String of(final ReplicaEffect.Refusal refusal, final Replica core) {
         return switch (refusal) {
             case NO_CAPACITY -> waitingBytesMax + " bytes of commands are already waiting to be sent";
-            case FORGOTTEN -> of(core.shortage());
+            case FORGOTTEN -> ofShortage(core);
             case RING_CHANGED -> "the ring changed while the read was in progress";
             case UNKNOWN, NOT_QUORATE, NO_PROVIDER -> "";
         };
@@ -58,7 +58,7 @@ final class Reasons {
         return switch (core.standing()) {
             case SERVING -> "";
             case CATCHING_UP -> ofCatchingUp(core);
-            case FORGOTTEN -> of(core.shortage());
+            case FORGOTTEN -> ofShortage(core);
             case BETWEEN_RINGS -> "ring " + core.ring() + " has ended";
             case SUSPENDED -> {
                 if (!core.hasProvider()) {
@@ -68,6 +68,12 @@ final class Reasons {
                 yield ring == null ? "the node is not on a ring yet" : "there is no quorum on ring " + ring;
             }
         };
+    }
+
+    private String ofShortage(final Replica core) {
+        return core.awaitedOpeners().isEmpty()
+                ? of(core.shortage())
+                : "it is new, and begins when all nodes have opened it: " + has(core.awaitedOpeners()) + " not";
     }
 
     private static String ofCatchingUp(final Replica core) {

@@ -220,6 +220,11 @@ public final class Repeater<S, C, R, M> {
                         : refusalOf(answer))));
     }
 
+    /** Asks all replicas to erase their state. The replica passes on why it could not ask, or else nothing. */
+    public void destroy(final Consumer<String> refusal) {
+        replica.tell(new ReplicatedStateMachine.Destroy<>(refusal));
+    }
+
     /** Passes a command of the node on to the replica. */
     public void tell(final Replicas.Command command) {
         replica.tell(new OfNode<>(command));
@@ -282,6 +287,7 @@ public final class Repeater<S, C, R, M> {
         latest = new Observation<>(
                 new View<>(view.state().state(), view.place(), view.role(), view.ring(), view.self()),
                 observation.isLost(),
+                observation.isNew(),
                 observation.ended(),
                 observation.capabilities());
         patience.inVain(latest.isLost());

@@ -12,8 +12,6 @@ import io.totemic.UnsendableMessageException;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
-import io.totemic.protocol.QuorumVerdict;
-import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
@@ -24,6 +22,8 @@ import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Destroy;
+import io.totemic.replicated.ReplicatedStateMachine.Erased;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
@@ -92,7 +92,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final Audience<S, C, R> audience;
     private final NodeUsers.User user;
 
-    /** A state that begins wherever there is quorum would begin in each quorate part. */
+    private final PrimaryGate gate;
     private final boolean needsPrimary;
 
     private final List<CompletableFuture<Done>> awaitingDeparture = new ArrayList<>();
@@ -159,6 +159,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         state = loaded == null ? machine.initialState() : loaded.state();
         clients = new Clients<>(state, core.version().isKnown() ? placeOf(core.version()) : Place.NONE);
         needsPrimary = newLife == NewLife.WHEN_QUORATE;
+        gate = new PrimaryGate(replicas);
         audience = new Audience<>(context);
         publish();
         final ActorRef<Command<S, C, R>> self = context.getSelf();
@@ -196,6 +197,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 applyEffects();
             } else if (message instanceof OfNode<S, C, R> ofNode) {
                 StartingReplica.onNode(ofNode.command());
+            } else if (message instanceof Erased<S, C, R> erased) {
+                end(erased.outcome());
+                resources.close();
             }
             return this;
         } catch (final Throwable thrown) {
@@ -242,6 +246,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onInput(final Command<S, C, R> message) {
         if (message instanceof Gathered<S, C, R>) {
             core.onGathered(effects);
+        } else if (message instanceof Destroy<S, C, R> destroy) {
+            destroy.refusal().accept(core.onDestroy(effects));
         } else if (message instanceof NodeEnded<S, C, R>) {
             end(NodeUsers.ENDED);
         } else if (message instanceof EventReceived<S, C, R> received) {
@@ -249,6 +255,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof QuorumChanged<S, C, R> changed
                 && changed.status().verdict().isQuorate()
                 && changed.status().ringId() != null) {
+            gate.onRoster(changed.status().ringId()).ifPresent(this::onConfiguration);
             core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
@@ -378,11 +385,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                                 : "the replica has been removed from its group");
                 return;
             }
-            final boolean isFirst = core.ring() == null;
-            capabilities = changed.configuration().capabilities();
-            core.onConfiguration(needsPrimary ? quorateIfPrimary(changed) : changed, effects);
-            report.updateReadiness();
-            hasChanged |= isFirst;
+            onConfiguration(changed);
         } else if (event instanceof MemberEvent.Delivered delivered) {
             core.onDelivered(delivered, effects);
             if (core.standing() != Standing.SERVING) {
@@ -392,29 +395,21 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         group.consumed(event);
     }
 
-    private MemberEvent.ConfigurationChanged quorateIfPrimary(final MemberEvent.ConfigurationChanged changed) {
-        final GroupConfiguration ring = changed.configuration();
-        final QuorumVerdict verdict = ring.verdict();
-        final boolean isSecondary =
-                verdict.isQuorate() && !resources.replicas().primaryRule().isPrimary(ring.nodes(), verdict);
-        report.onRing(isSecondary);
-        return isSecondary
-                ? new MemberEvent.ConfigurationChanged(
-                        changed.group(),
-                        ring.with(new QuorumVerdict(
-                                QuorumVerdict.State.NOT_QUORATE,
-                                verdict.expectedVotes(),
-                                verdict.totalVotes(),
-                                verdict.quorum())),
-                        changed.members(),
-                        changed.joined(),
-                        changed.left())
-                : changed;
+    private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
+        hasChanged |= core.ring() == null;
+        capabilities = changed.configuration().capabilities();
+        core.onConfiguration(needsPrimary ? gate.pass(changed) : changed, effects);
+        report.onRing(gate.isClosed());
+        report.updateReadiness();
     }
 
     private void publish() {
         audience.publish(new Observation<>(
-                view(), core.shortage() != null && core.shortage().isLost(), ended, capabilities));
+                view(),
+                core.shortage() != null && core.shortage().isLost(),
+                !core.awaitedOpeners().isEmpty(),
+                ended,
+                capabilities));
     }
 
     private void applyEffects() {
@@ -425,7 +420,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             core.onSnapshotTaken(snapshot, effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
-        if (log != null && log.isWriteDue()) {
+        if (log != null && log.isWriteDue() && ended.isEmpty()) {
             getContext().pipeToSelf(log.write(state), FileWritten::new);
         }
         if (hasChanged) {
@@ -568,6 +563,26 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (log != null) {
             log.keepFile();
         }
+    }
+
+    @Override
+    public void erase(final ReplicaEffect.Erase effect) {
+        // The audience hears of it when the files are gone.
+        ended = Observation.DESTROYED;
+        report.onDestroyed();
+        group.leave();
+        state = machine.initialState();
+        clients.hide(state);
+        getContext()
+                .pipeToSelf(
+                        resources.erase(group.name()),
+                        (done, failure) -> new Erased<>(
+                                failure != null
+                                        ? "it was destroyed, but its file remains: " + failure
+                                        : effect.isCertain()
+                                                ? Observation.DESTROYED
+                                                : "it was destroyed here while the ring changed, and may remain"
+                                                        + " on other nodes"));
     }
 
     @Override

@@ -53,7 +53,9 @@ final class ReplicaReport {
 
     void updateReadiness() {
         final String reason = diskTrouble.isEmpty() ? reason() : diskTrouble;
-        resources.registration().status(reason.isEmpty(), reason);
+        resources
+                .registration()
+                .status(reason.isEmpty() || !core.awaitedOpeners().isEmpty(), reason);
     }
 
     void onStanding(final Standing standing) {
@@ -65,7 +67,8 @@ final class ReplicaReport {
                 REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
                         .log("{}: catching up, {}", group, reason);
             case FORGOTTEN -> {
-                REPLICA.warn("{}: refusing commands, {}", group, reason);
+                REPLICA.atLevel(core.awaitedOpeners().isEmpty() ? Level.WARN : Level.INFO)
+                        .log("{}: refusing commands, {}", group, reason);
                 resources.replicas().missing();
             }
             case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group, reason);
@@ -125,5 +128,9 @@ final class ReplicaReport {
         final String reason = reasons.of(disowned, core);
         REPLICA.error("{}: {}", group, reason);
         return reason;
+    }
+
+    void onDestroyed() {
+        REPLICA.warn("{}: destroyed, its state is erased", group);
     }
 }

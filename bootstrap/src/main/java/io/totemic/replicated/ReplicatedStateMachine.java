@@ -140,6 +140,12 @@ public final class ReplicatedStateMachine {
 
     record HandOverDue<S, C, R>(boolean isOver) implements Command<S, C, R> {}
 
+    record NotJoined<S, C, R>(Throwable failure) implements Command<S, C, R> {}
+
+    record Destroy<S, C, R>(Consumer<String> refusal) implements Command<S, C, R> {}
+
+    record Erased<S, C, R>(String outcome) implements Command<S, C, R> {}
+
     record NodeEnded<S, C, R>() implements Command<S, C, R> {}
 
     record Receipt<S, C, R>(ActorIdentity receipt) implements Command<S, C, R> {}

@@ -4,19 +4,24 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.LifeStore;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Destroy;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
+import io.totemic.replicated.ReplicatedStateMachine.NotJoined;
+import io.totemic.replicated.ReplicatedStateMachine.Observe;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
@@ -26,7 +31,10 @@ import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.storage.RecordFiles;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -52,6 +60,19 @@ final class StartingReplica<S, C, R> {
      * @param turn with its file; null if it stores nothing
      */
     record Resources(Replicas replicas, Replicas.Registration registration, RecordFiles.Turn turn) {
+        /** Erases the life and the file of this group. */
+        CompletionStage<?> erase(final String group) {
+            final CompletableFuture<Done> forgotten = new CompletableFuture<>();
+            replicas.lives().store(group, LifeStore.Life.NONE, () -> forgotten.complete(Done.getInstance()));
+            return turn == null
+                    ? forgotten
+                    : turn.submit(file -> {
+                                file.delete();
+                                return file;
+                            })
+                            .thenCompose(deleted -> forgotten);
+        }
+
         void close() {
             registration.close();
             if (turn != null) {
@@ -109,13 +130,20 @@ final class StartingReplica<S, C, R> {
     }
 
     private void load(final RecordFiles.Turn turn) {
+        final ActorRef<Command<S, C, R>> self = context.getSelf();
+        // A node that cannot start never gives it a disk.
+        node.quorum().lease().exceptionally(failure -> {
+            self.tell(new NotJoined<>(failure));
+            return null;
+        });
         resources
                 .registration()
                 .status(
                         false,
                         turn.isFirst()
                                 ? "it is reading its file"
-                                : "it reads its file when the previous replica on this node has ended");
+                                : "it reads its file when the previous replica on this node has ended"
+                                        + ": is it open twice?");
         context.pipeToSelf(
                 turn.submit(file -> new LogReplay<>(group, machine, settings)
                         .read(
@@ -131,12 +159,7 @@ final class StartingReplica<S, C, R> {
         context.pipeToSelf(
                 node.joinBytes(
                         group, context.messageAdapter(MemberEvent.class, EventReceived::new), settings.windowBytes()),
-                (joined, failure) -> {
-                    if (failure != null) {
-                        throw new IllegalStateException("cannot join group " + group, failure);
-                    }
-                    return new Joined<>(joined);
-                });
+                (joined, failure) -> failure == null ? new Joined<>(joined) : new NotJoined<>(failure));
     }
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
@@ -150,7 +173,15 @@ final class StartingReplica<S, C, R> {
         if (message instanceof FileRead<S, C, R> read) {
             return read.turn().equals(resources.turn()) ? onFileRead(read) : Behaviors.same();
         }
-        if (message instanceof OfNode<S, C, R> ofNode) {
+        if (message instanceof NotJoined<S, C, R> failed) {
+            return refuse(
+                    "the replica cannot join its group: " + failed.failure().getMessage());
+        }
+        if (message instanceof Destroy<S, C, R> destroy) {
+            destroy.refusal().accept("the replica has not joined its group");
+        } else if (message instanceof Observe<S, C, R> observe && refusal != null) {
+            observe.observer().accept(new Observation<>(emptyView(), false, false, refusal, Capabilities.NONE));
+        } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>
                 || message instanceof Sent<S, C, R>
@@ -158,7 +189,7 @@ final class StartingReplica<S, C, R> {
             // Begun before a supervisor restarted this actor.
             return Behaviors.same();
         } else if (message instanceof ReadLocal<S, C, R> read && isRefusing()) {
-            read.replyTo().tell(new View<>(machine.initialState(), Place.NONE, Role.SUSPENDED, null, null));
+            read.replyTo().tell(emptyView());
         } else if (message instanceof Execute<S, C, R> execute && isRefusing()) {
             execute.replyTo().tell(refusal());
         } else if (message instanceof ReadOrdered<S, C, R> read && isRefusing()) {
@@ -179,9 +210,17 @@ final class StartingReplica<S, C, R> {
             join();
             return Behaviors.same();
         }
-        // The actor stays, so that the node is not ready, and clients hear the reason.
-        refusal = String.valueOf(read.failure().getMessage());
-        REPLICA.error("{}: {}", group, refusal, read.failure());
+        REPLICA.error("{}: {}", group, read.failure().getMessage(), read.failure());
+        return refuse(String.valueOf(read.failure().getMessage()));
+    }
+
+    private View<S> emptyView() {
+        return new View<>(machine.initialState(), Place.NONE, Role.SUSPENDED, null, null);
+    }
+
+    /** The actor stays, so that the node is not ready, and clients hear the reason. */
+    private Behavior<Command<S, C, R>> refuse(final String reason) {
+        refusal = reason;
         resources.registration().status(false, refusal);
         return early.unstash(behavior(), early.size(), message -> message);
     }

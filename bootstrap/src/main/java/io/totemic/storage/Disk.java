@@ -48,6 +48,9 @@ public interface Disk extends Executor {
     /** Renames a file in one step. It replaces a file with the new name, and stays open. */
     void rename(String name, String newName) throws IOException;
 
+    /** Deletes a file if it exists. */
+    void delete(String name) throws IOException;
+
     /** Returns when the names of all files survive a power failure. */
     void syncDirectory() throws IOException;
 

@@ -62,6 +62,11 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public void delete(final String name) throws IOException {
+        Files.deleteIfExists(directory.resolve(name));
+    }
+
+    @Override
     public void syncDirectory() throws IOException {
         // The directory itself may be new.
         for (final Path each : List.of(directory, directory.getParent())) {

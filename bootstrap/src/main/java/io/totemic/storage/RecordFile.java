@@ -134,6 +134,16 @@ public final class RecordFile {
         disk.syncDirectory();
     }
 
+    /** Deletes the file. Copies that were kept for an operator remain. */
+    public void delete() throws IOException {
+        close();
+        disk.delete(name + ".next");
+        if (disk.exists(name)) {
+            disk.delete(name);
+            disk.syncDirectory();
+        }
+    }
+
     /** The next {@link #replace} keeps the present file with this ending. */
     public void keepAs(final String ending) {
         keptEnding = ending;

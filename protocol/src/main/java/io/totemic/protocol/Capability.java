@@ -47,7 +47,10 @@ public enum Capability {
     ORDERED_REQUESTS(10),
 
     /** Maps store equal keys as equal bytes. */
-    CANONICAL_KEYS(11);
+    CANONICAL_KEYS(11),
+
+    /** Replicas erase their state when one of them says so. */
+    DESTRUCTION(12);
 
     private final int number;
 

@@ -189,6 +189,12 @@ final class SimulatedDirectory {
         }
 
         @Override
+        public void delete(final String name) throws IOException {
+            operate();
+            names.remove(name);
+        }
+
+        @Override
         public void syncDirectory() throws IOException {
             operate();
             syncedNames = new TreeMap<>(names);

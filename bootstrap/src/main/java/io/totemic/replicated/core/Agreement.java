@@ -280,6 +280,18 @@ final class Agreement {
                 : version.inNewLife(decidedAt.ringId().seq());
     }
 
+    /** Whether no member has any trace of a state. */
+    boolean isUntouched() {
+        return !wasDurable()
+                && !reports.any(report -> report.hadState() || !report.version().equals(Version.UNKNOWN));
+    }
+
+    /** Those of these nodes that have no member. */
+    NodeSet withoutMember(final NodeSet nodes) {
+        return nodes.minus(
+                NodeSet.copyOf(members.stream().map(GroupMember::node).toList()));
+    }
+
     /** Why the members do not continue. */
     Shortage shortage() {
         return new Shortage(

@@ -8,6 +8,7 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -134,6 +135,13 @@ public final class Replica {
         return phase == Phase.NOT_ENOUGH ? agreement.shortage() : null;
     }
 
+    /** The nodes of the ring that have yet to open a state which no member has ever had; otherwise empty. */
+    public NodeSet awaitedOpeners() {
+        return standing == Standing.FORGOTTEN && agreement.isUntouched()
+                ? agreement.withoutMember(configuration.nodes())
+                : NodeSet.EMPTY;
+    }
+
     /** Whether there is a quorum provider. Without one, each part of a partition would be quorate. */
     public boolean hasProvider() {
         return settings.isAlone()
@@ -177,6 +185,24 @@ public final class Replica {
         outbox.add(new ReplicaMessage.Begin(agreement.round()));
         send(out);
         return true;
+    }
+
+    /** Asks all members to erase their state. Returns why that cannot be asked now; empty if it was. */
+    public String onDestroy(final Effects<ReplicaEffect> out) {
+        if (standing != Standing.SERVING && standing != Standing.FORGOTTEN) {
+            return "there is no quorum, or the replicas are still agreeing";
+        }
+        if (!configuration.capabilities().has(Capability.DESTRUCTION)) {
+            return "a node of the ring runs a build that is too old for that";
+        }
+        final NodeSet absent =
+                agreement.withoutMember(agreement.roster().nodes().plus(configuration.nodes()));
+        if (!absent.isEmpty()) {
+            return "it must be open on all nodes, so that none brings it back, and is not on " + absent;
+        }
+        outbox.add(new ReplicaMessage.Destroy(agreement.round()));
+        send(out);
+        return "";
     }
 
     /** The node is about to leave. {@link ReplicaEffect.Depart} follows when others have the state of this replica. */
@@ -435,6 +461,9 @@ public final class Replica {
             onTell(sender, tell, delivered.position(), out);
         } else if (message instanceof ReplicaMessage.Chunk chunk) {
             onChunk(sender, chunk, out);
+        } else if (message instanceof ReplicaMessage.Destroy destroy && isCurrent(destroy.round())) {
+            out.add(new ReplicaEffect.Erase(!isTransitional));
+            return;
         } else if (message instanceof ReplicaMessage.Depart) {
             departures.onSaid(sender);
         } else if (message instanceof ReplicaMessage.Begin begin) {

@@ -194,6 +194,9 @@ public sealed interface ReplicaEffect {
 
     /** Has a method for each effect. */
     interface Handler {
+        /** See {@link Erase}. */
+        void erase(Erase effect);
+
         /** See {@link Multicast}. */
         void multicast(Multicast effect);
 
@@ -244,5 +247,17 @@ public sealed interface ReplicaEffect {
 
         /** See {@link AwaitMoreChanges}. */
         void awaitMoreChanges(AwaitMoreChanges effect);
+    }
+
+    /**
+     * Erase what is stored of the state, and end.
+     *
+     * @param isCertain whether all other replicas do so too
+     */
+    record Erase(boolean isCertain) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.erase(this);
+        }
     }
 }

@@ -63,6 +63,9 @@ public sealed interface ReplicaMessage {
      */
     record Begin(Round round) implements ReplicaMessage {}
 
+    /** The members of this round, which are on all nodes, erase their state and end. */
+    record Destroy(Round round) implements ReplicaMessage {}
+
     /**
      * A chunk of the state that the round has chosen.
      *
@@ -125,6 +128,10 @@ public sealed interface ReplicaMessage {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES).put((byte) 6), begin.round)
                     .array();
         }
+        if (this instanceof Destroy destroy) {
+            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES).put((byte) 10), destroy.round)
+                    .array();
+        }
         final Chunk chunk = (Chunk) this;
         return putRound(
                         ByteBuffer.allocate(1 + ROUND_BYTES + 2 * Integer.BYTES + chunk.bytes.length)
@@ -175,6 +182,7 @@ public sealed interface ReplicaMessage {
                 case 5 -> new Depart();
                 case 6 -> new Begin(getRound(buffer));
                 case 7 -> new Stored(getRound(buffer), buffer.getLong());
+                case 10 -> new Destroy(getRound(buffer));
                 default -> null;
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {

@@ -43,12 +43,7 @@ public enum HistoryKind {
     LOCK_TABLE_PAUSED(cluster -> new LockHistory(cluster, true)),
 
     /** Locks and a map in the hands of code that blocks, throws, gives up and closes. */
-    CALLERS {
-        @Override
-        History begin(final SimulatedCluster cluster) {
-            return new CallerHistory(cluster);
-        }
-    },
+    CALLERS(CallerHistory::new),
     /** A durable state through power failures and damaged files: nothing that a client has seen may be lost. */
     DURABLE(cluster -> new DurableHistory(cluster)),
 

@@ -15,6 +15,7 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.Locks.NotHeld;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -136,6 +137,35 @@ final class PrimaryRingTest {
         cluster.crash(3).partition(nodes(1, 2), nodes(3, 4, 5)).start().runFor(A_WHILE);
         expectOnlyQuorate(1);
         expectPrimary(3);
+    }
+
+    @Test
+    void shouldBePrimaryWhenTheAbsentAreRemoved() {
+        final String options = "quorum.expected_votes = 1";
+        Seeds.ofCluster(config(options)).count(2).check(given -> {
+            start(given);
+            cluster.crash(1, 2).start(1).runFor(A_WHILE);
+            expectOnlyQuorate(1);
+            cluster.totemic(1)
+                    .reconfigure(config(options + ", nodelist.node = [{ nodeid = 1, ring0_addr = \"127.0.0.1\" }]"));
+            cluster.runFor(A_WHILE);
+            expectPrimary(1);
+        });
+    }
+
+    @Test
+    void shouldFollowATakeoverDelayThatWasRaised() {
+        final String options = "quorum.auto_tie_breaker = 1";
+        Seeds.ofCluster(config(options)).count(2).check(given -> {
+            start(given);
+            assertThat(acquire(2)).isInstanceOf(Held.class);
+            cluster.all().forEach(node -> cluster.totemic(node.value())
+                    .reconfigure(config(options + ", totem.token = 5000")));
+            cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
+            assertThat(((NotHeld) acquire(1)).isTakeoverPending()).isTrue();
+            cluster.runFor(Duration.ofSeconds(2));
+            expectPrimary(1);
+        });
     }
 
     @SimulatedTest(nodes = 4, seeds = 2, totem = "quorum.auto_tie_breaker: 1")
