@@ -198,6 +198,11 @@ final class HandMadeGroup {
         }
 
         @Override
+        public void erase(final ReplicaEffect.Erase effect) {
+            throw new AssertionError("nobody has asked for " + effect);
+        }
+
+        @Override
         public void depart(final ReplicaEffect.Depart effect) {
             hasDeparted = true;
         }
