@@ -82,6 +82,8 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
             final String prefix = "runtime.members." + joined + ".";
 
             keys.put(prefix + "ip", CmapValue.string("r(" + cluster.link() + ") ip(" + cluster.text(joined) + ") "));
+            // Corosync 2's name. Without it, crmsh 4.4 leaves a removed node in the nodelist.
+            keys.put("runtime.totem.pg.mrp.srp.members." + joined + ".ip", keys.get(prefix + "ip"));
             keys.put(prefix + "join_count", CmapValue.u32(joins.merge(joined, 1, Integer::sum)));
             keys.put(prefix + "status", CmapValue.string("joined"));
         }

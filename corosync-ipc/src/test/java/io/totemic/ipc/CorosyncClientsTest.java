@@ -368,6 +368,12 @@ class CorosyncClientsTest {
     }
 
     @Test
+    void shouldHaveTheAddressesOfMembersWhereCrmshLooksForThem() throws Exception {
+        assertThat(cmapctl("-b", "runtime.totem.pg.mrp.srp.members").output())
+                .contains("1.ip (str) = r(0) ip(127.0.0.1)");
+    }
+
+    @Test
     void shouldCountWhatTheRingDoes() throws Exception {
         final String counted = cmapctl("-m", "stats", "stats.srp.").output();
 
