@@ -20,9 +20,9 @@ import java.util.List;
  * @param member the command that starts a member, without its options
  * @param isCurrent whether it is the build that runs the scenario
  */
-record Build(String name, List<String> member, boolean isCurrent) {
+public record Build(String name, List<String> member, boolean isCurrent) {
 
-    Build {
+    public Build {
         member = List.copyOf(member);
     }
 
@@ -36,6 +36,12 @@ record Build(String name, List<String> member, boolean isCurrent) {
      * unless it was built there before.
      */
     static Build of(final String commit, final Path directory) throws IOException, InterruptedException {
+        final Path home = homeOf(commit, directory);
+        return new Build(commit, List.of(home.resolve("totemic").toString(), "bench", "member"), false);
+    }
+
+    /** The checkout of a commit in {@code directory}, which is made and built unless it is there. */
+    public static Path homeOf(final String commit, final Path directory) throws IOException, InterruptedException {
         final String repository =
                 run(List.of("git", "-C", System.getProperty("totemic.home", "."), "rev-parse", "--show-toplevel"));
         final String hash = run(List.of("git", "-C", repository, "rev-parse", "--verify", commit + "^{commit}"));
@@ -47,7 +53,7 @@ record Build(String name, List<String> member, boolean isCurrent) {
         final String launcher = home.resolve("totemic").toString();
         // The launcher builds what is missing.
         run(List.of(launcher, "bench", "--version"));
-        return new Build(hash.substring(0, 7), List.of(launcher, "bench", "member"), false);
+        return home;
     }
 
     private static String run(final List<String> command) throws IOException, InterruptedException {

@@ -9,6 +9,8 @@ import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
 import io.totemic.systemtests.member.MapMemberCommand;
 import io.totemic.systemtests.member.MemberCommand;
+import io.totemic.systemtests.people.PeopleScenario;
+import io.totemic.systemtests.people.StateUpgradeScenario;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -32,6 +34,7 @@ import picocli.CommandLine.Command;
             MapFaultsScenario.class,
             NetworksScenario.class,
             PauseScenario.class,
+            PeopleScenario.class,
             QuorumScenario.class,
             RekeyingScenario.class,
             ReloadScenario.class,
@@ -39,6 +42,7 @@ import picocli.CommandLine.Command;
             RollingScenario.class,
             SoakScenario.class,
             StallScenario.class,
+            StateUpgradeScenario.class,
             SubscriberScenario.class,
             TakeoverScenario.class,
             UpgradeScenario.class,

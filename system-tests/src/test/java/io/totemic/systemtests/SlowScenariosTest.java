@@ -43,7 +43,8 @@ final class SlowScenariosTest {
                 "soak --rounds 2 --traces target/starved-traces --starve 1",
                 "stall --seconds 30",
                 "subscriber",
-                "upgrade --from HEAD"
+                "upgrade --from d4f8d159",
+                "upgrade-state --from d4f8d159"
             })
     void shouldKeepItsClaims(final String command) throws Exception {
         Scenarios.run(command);
@@ -53,6 +54,7 @@ final class SlowScenariosTest {
     @ValueSource(
             strings = {
                 "networks --seconds 20",
+                "people",
                 "takeover --kills 6 --silent 2 --restarts 3 --partitions 3",
                 "takeover --short --kills 0 --silent 2 --restarts 0 --partitions 0"
             })
