@@ -5,6 +5,7 @@
 package io.totemic;
 
 import io.totemic.annotation.DoNotImplement;
+import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.HypotheticalPart;
 import io.totemic.protocol.NodeId;
@@ -40,6 +41,12 @@ public interface Quorum {
 
     /** Sends the current quorum decision to {@code subscriber}, and each change of it until the subscriber stops. */
     CompletionStage<Done> subscribe(ActorRef<VoteQuorum.VerdictChanged> subscriber);
+
+    /** The same, and also when only the roster changes. */
+    @InternalApi
+    default CompletionStage<Done> subscribeToRosters(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+        return subscribe(subscriber);
+    }
 
     /**
      * Changes the expected votes of the complete cluster at all members, like {@code corosync-quorumtool -e}. Refused

@@ -49,9 +49,17 @@ final class QuorumFacade implements Quorum {
 
     @Override
     public CompletionStage<Done> subscribe(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
-        Objects.requireNonNull(subscriber, "subscriber");
+        return tell(new VoteQuorum.Subscribe(Objects.requireNonNull(subscriber, "subscriber")));
+    }
+
+    @Override
+    public CompletionStage<Done> subscribeToRosters(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+        return tell(new VoteQuorum.SubscribeToRosters(subscriber));
+    }
+
+    private CompletionStage<Done> tell(final VoteQuorum.Command command) {
         return protocolActors.thenApply(started -> {
-            started.votequorum().tell(new VoteQuorum.Subscribe(subscriber));
+            started.votequorum().tell(command);
             return Done.getInstance();
         });
     }

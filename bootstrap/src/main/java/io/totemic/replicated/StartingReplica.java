@@ -165,7 +165,7 @@ final class StartingReplica<S, C, R> {
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         if (message instanceof Joined<S, C, R> joined) {
             node.quorum()
-                    .subscribe(context.messageAdapter(
+                    .subscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status())));
             return Behaviors.withTimers(timers -> early.unstashAll(
                     new ReplicaActor<>(context, timers, joined.group(), resources, machine, settings, loaded)));

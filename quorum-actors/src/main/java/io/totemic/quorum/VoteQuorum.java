@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
@@ -38,6 +39,10 @@ public final class VoteQuorum {
 
     /** Sends {@code subscriber} the current status and every later change, until the subscriber terminates. */
     public record Subscribe(ActorRef<VerdictChanged> subscriber) implements Command {}
+
+    /** Like {@link Subscribe}, and also sends a status in which only the roster or the notices have changed. */
+    @InternalApi
+    public record SubscribeToRosters(ActorRef<VerdictChanged> subscriber) implements Command {}
 
     /**
      * Notifies subscribers that the quorum decision, or a value on which it is based, has changed.

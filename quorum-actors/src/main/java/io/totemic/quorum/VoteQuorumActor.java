@@ -34,10 +34,13 @@ import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -67,6 +70,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private final Effects<QuorumEffect> effects = new Effects<>();
     private final List<ActorRef<VoteQuorum.VerdictChanged>> subscribers = new ArrayList<>();
     private final Map<Integer, ActorRef<VoteChange>> tickets = new HashMap<>();
+    private final Set<ActorRef<VoteQuorum.VerdictChanged>> rosterSubscribers = new LinkedHashSet<>();
+    private QuorumStatus lastCount;
     private int lastTicket;
     private ActorRef<BarrierCommand> barrier;
     private ActorRef<HolderCommand> holder;
@@ -193,14 +198,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                     m.replyTo().tell(Done.getInstance());
                     return applied();
                 })
-                .onMessage(VoteQuorum.Subscribe.class, m -> {
-                    subscribers.add(m.subscriber());
-                    getContext().watchWith(m.subscriber(), new VoteQuorum.SubscriberEnded(m.subscriber()));
-                    m.subscriber().tell(new VoteQuorum.VerdictChanged(core.status()));
-                    return this;
-                })
+                .onMessage(VoteQuorum.Subscribe.class, m -> subscribe(m.subscriber(), subscribers))
+                .onMessage(VoteQuorum.SubscribeToRosters.class, m -> subscribe(m.subscriber(), rosterSubscribers))
                 .onMessage(VoteQuorum.SubscriberEnded.class, m -> {
                     subscribers.remove(m.subscriber());
+                    rosterSubscribers.remove(m.subscriber());
                     return this;
                 })
                 .onMessage(VoteQuorum.Wire.class, m -> {
@@ -218,6 +220,15 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         if (core.status().verdict().isQuorate()) {
             tell(new VoteQuorum.VerdictChanged(core.status().pending()));
         }
+        return this;
+    }
+
+    private Behavior<ProtocolMessage> subscribe(
+            final ActorRef<VoteQuorum.VerdictChanged> subscriber,
+            final Collection<ActorRef<VoteQuorum.VerdictChanged>> among) {
+        among.add(subscriber);
+        getContext().watchWith(subscriber, new VoteQuorum.SubscriberEnded(subscriber));
+        subscriber.tell(new VoteQuorum.VerdictChanged(core.status()));
         return this;
     }
 
@@ -285,6 +296,16 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     public void publish(final QuorumEffect.Publish effect) {
         final QuorumStatus status = effect.status();
         final boolean isPrimary = updateLease(status);
+        final QuorumStatus count = new QuorumStatus(
+                status.verdict(),
+                status.ringId(),
+                status.members(),
+                status.explanation(),
+                status.nodes(),
+                status.modes());
+        final boolean isNews = !count.equals(lastCount) || isPrimary != wasPrimary;
+        lastCount = count;
+        rosterSubscribers.forEach(subscriber -> subscriber.tell(new VoteQuorum.VerdictChanged(status)));
         if (status.verdict().state() == QuorumVerdict.State.PENDING) {
             final Duration remaining = wasPrimary && !isLeaving ? lease.remainingAfterRing() : Duration.ZERO;
             hasLease = !remaining.isZero();
@@ -295,8 +316,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 QUORUM.warn("No lease, lock or singleton of Totemic is granted: {}", PrimaryRule.NOT_PRIMARY);
             }
             wasPrimary = isPrimary;
-            log(status);
-            tell(new VoteQuorum.VerdictChanged(status));
+            if (isNews) {
+                log(status);
+                tell(new VoteQuorum.VerdictChanged(status));
+            }
+            logRoster(status);
         }
     }
 
@@ -319,12 +343,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         subscribers.forEach(subscriber -> subscriber.tell(changed));
     }
 
-    private void log(final QuorumStatus status) {
-        final String sentence = status.explanation().sentence();
-        if (!sentence.equals(lastSentence)) {
-            lastSentence = sentence;
-            VOTEQ.info("{}", sentence);
-        }
+    private void logRoster(final QuorumStatus status) {
         status.notices().stream()
                 .filter(notice -> !lastNotices.contains(notice))
                 .forEach(VOTEQ::warn);
@@ -335,6 +354,15 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             lastCluster = status.roster().cluster();
             VOTEQ.info("The identity of this cluster is {}", lastCluster);
         }
+    }
+
+    private void log(final QuorumStatus status) {
+        final String sentence = status.explanation().sentence();
+        if (!sentence.equals(lastSentence)) {
+            lastSentence = sentence;
+            VOTEQ.info("{}", sentence);
+        }
+
         if (status.verdict().isQuorate() != wasQuorate) {
             wasQuorate = status.verdict().isQuorate();
             QUORUM.info(

@@ -98,6 +98,7 @@ class VoteQuorumActorTest {
                 new VoteQuorum.Wire(barrier.getRef(), holder.getRef()),
                 new VoteQuorum.GetStatus(asker.getRef()),
                 new VoteQuorum.Subscribe(subscriber.getRef()),
+                new VoteQuorum.SubscribeToRosters(subscriber.getRef()),
                 new VoteQuorum.SubscriberEnded(subscriber.getRef()),
                 new VoteQuorum.SetExpectedVotes(2, operator.getRef()),
                 new VoteQuorum.SetVotes(OTHER, 1, operator.getRef()),
