@@ -163,6 +163,13 @@ public final class DiscoveryActor extends AbstractBehavior<DiscoveryActor.Comman
             core = new NodeDiscovery(self, settings.initialNodes());
             if (core.canStart(answer.nodes(), answer.knowsCluster())) {
                 CFG.info("{} lists nodes {}", settings.name(), answer.nodes());
+                if (!answer.knowsCluster() && answer.nodes().size() >= 2 * settings.initialNodes()) {
+                    CFG.warn(
+                            "initial-nodes is {}, and {} are listed. If this is the first start of the cluster,"
+                                    + " two clusters may form: set it to more than half of the first nodes",
+                            settings.initialNodes(),
+                            answer.nodes().size());
+                }
                 getContext()
                         .pipeToSelf(
                                 node.start(self, NodeDiscovery.firstNodes(answer.nodes())),

@@ -9,13 +9,14 @@ import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 
 /**
- * How a state machine is replicated. All replicas must have the same settings.
+ * How a state machine is replicated. All replicas need the same codecs. If they differ in {@code replicas} or {@code
+ * newLife}, all follow the most cautious value.
  *
  * @param commands encodes commands
  * @param states encodes states, for replicas that lack them
- * @param replicas number of replicas when all are present, at most one on each node; 0 for the number of expected
- *     votes, which is right if each node has one replica and one vote. If the number is too small, executed commands
- *     can be lost
+ * @param replicas number of replicas when all are present, at most one on each node; 0 for one on each node of the
+ *     cluster. A new state begins when so many are there, so the number must be more than half of the nodes that ever
+ *     have one
  * @param chunkBytes length of the chunks in which a state is sent, one at a time, so that commands continue between
  *     them
  * @param waitingBytesMax maximum bytes of commands that wait to be sent. Beyond it, clients are answered

@@ -66,6 +66,7 @@ public final class FuzzTargets {
         targets.put("hocon", HoconTarget::new);
         targets.put("key-file", KeyFileTarget::new);
         targets.put("ring-id-file", RingIdFileTarget::new);
+        targets.put("state-directory", StateDirectoryTarget::new);
         targets.put("state-file", StateFileTarget::new);
         targets.put("trace", TraceTarget::new);
         targets.put("recorder", RecordingTarget::new);

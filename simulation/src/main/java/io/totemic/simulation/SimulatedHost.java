@@ -36,7 +36,7 @@ public final class SimulatedHost {
     private final NodeId node;
     private final SimulatedScheduling scheduling;
     private final SimulatedDisk disk;
-    private final TreeMap<String, byte[]> files = new TreeMap<>();
+    private final MemoryFiles files = new MemoryFiles();
     private ClusterConfig config;
     private long firstDayMs = 1L << 35;
     private String refusal = "";
@@ -70,20 +70,20 @@ public final class SimulatedHost {
     /** A copy of the state directory, by the names of its files. */
     public SortedMap<String, byte[]> copyDirectory() {
         final TreeMap<String, byte[]> copy = new TreeMap<>();
-        files.forEach((name, content) -> copy.put(name, content.clone()));
+        files.contents().forEach((name, content) -> copy.put(name, content.clone()));
         disk.replicas().copy().forEach((name, content) -> copy.put(REPLICAS + name, content));
         return copy;
     }
 
     /** Replaces the state directory of a node that is down. */
     public void putDirectory(final SortedMap<String, byte[]> directory) {
-        files.clear();
+        files.contents().clear();
         disk.replicas().lose();
         directory.forEach((name, content) -> {
             if (name.startsWith(REPLICAS)) {
                 disk.replicas().put(name.substring(REPLICAS.length()), content);
             } else {
-                files.put(name, content.clone());
+                files.write(name, content.clone());
             }
         });
     }
@@ -95,27 +95,7 @@ public final class SimulatedHost {
 
     /** The small files of the state directory. */
     public StateFiles files() {
-        return new StateFiles() {
-            @Override
-            public Optional<byte[]> read(final String name) {
-                return Optional.ofNullable(files.get(name));
-            }
-
-            @Override
-            public void write(final String name, final byte[] content) {
-                files.put(name, content);
-            }
-
-            @Override
-            public void rename(final String name, final String newName) {
-                Optional.ofNullable(files.remove(name)).ifPresent(content -> files.put(newName, content));
-            }
-
-            @Override
-            public String pathOf(final String name) {
-                return "state/" + name;
-            }
-        };
+        return files;
     }
 
     /** Opens the state directory for a start; empty if the node refuses it. */

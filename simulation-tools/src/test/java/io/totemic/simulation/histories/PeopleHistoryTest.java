@@ -1,0 +1,26 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+final class PeopleHistoryTest {
+    @Test
+    void shouldKeepItsGuaranteesUnderAnOperator() {
+        final Set<String> done = new TreeSet<>();
+        new Histories(HistoryKind.PEOPLE, 3).run(1, 30, outcome -> {
+            assertThat(outcome.violations()).as("seed %d", outcome.seed()).isEmpty();
+            done.addAll(outcome.counts().keySet());
+            return true;
+        });
+
+        assertThat(done)
+                .contains("foreign directories", "wiped directories", "flipped bits", "nodes added", "renamings");
+    }
+}
