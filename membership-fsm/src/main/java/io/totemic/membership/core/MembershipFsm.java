@@ -204,6 +204,7 @@ public final class MembershipFsm {
         }
         connectivity.received(message, nowNs);
         if (isForeign(message.sender(), message.ringId())) {
+            nodelists.onOtherRing(message.sender(), nowNs, out);
             state.onMergeDetect(message.sender(), nowNs, out);
         } else if (installedMembers.contains(message.sender())) {
             state.onHearingOfMember(nowNs, out);

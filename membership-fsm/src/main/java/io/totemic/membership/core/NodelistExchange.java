@@ -31,6 +31,7 @@ final class NodelistExchange {
     private final Set<NodeId> strangers = new TreeSet<>();
 
     private final TreeMap<NodeId, Long> toldNs = new TreeMap<>();
+    private final TreeMap<NodeId, Long> offeredNs = new TreeMap<>();
     private long receivedEdition;
     private final TreeMap<NodeId, Nodelist.Entry> received = new TreeMap<>();
 
@@ -74,6 +75,18 @@ final class NodelistExchange {
         }
         tell(join.sender(), join.nodelist() > edition, nowNs, out);
         return !strangers.contains(join.sender());
+    }
+
+    /**
+     * A node is on another ring. If it does not know all members of this one, neither ring wants to merge, and it sends
+     * no JOIN that would show its edition.
+     */
+    void onOtherRing(final NodeId node, final long nowNs, final Effects<MembershipEffect> out) {
+        final Long lastNs = offeredNs.get(node);
+        if (edition > 0 && (lastNs == null || nowNs - lastNs >= settings.consensusNs())) {
+            offeredNs.put(node, nowNs);
+            tell(node, false, nowNs, out);
+        }
     }
 
     /** Another node has sent its nodelist, or a part of it, or asks for that of this node. */

@@ -87,6 +87,7 @@ final class Operator {
         if (nodes > 1 && random.nextInt(4) == 0) {
             final int node = anyOf(file.nodes());
             did(directories.reuse(node, false), node);
+            foreign.add(node);
             if (random.nextBoolean()) {
                 split(List.of(node));
             }
@@ -149,7 +150,12 @@ final class Operator {
     }
 
     private void obey(final int node, final String complaints) {
-        if (complaints.contains("belongs to cluster") && complaints.contains("totemic state set-aside")) {
+        final boolean isNewCluster = tenants.keys() == 0
+                && foreign.contains(node)
+                && cluster.view(node).members().size() == file.nodes().size();
+        if (complaints.contains("set-aside --foreign")
+                || complaints.contains("To start without it")
+                || (isNewCluster && complaints.contains("to begin a new cluster"))) {
             // A node that has missed a change of both name and nodes cannot know its cluster again.
             tenants.check(
                     foreign.contains(node) || complaints.contains("with nodes"),

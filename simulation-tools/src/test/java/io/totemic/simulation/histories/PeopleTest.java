@@ -201,4 +201,15 @@ final class PeopleTest {
         cluster.heal();
         serve(1, 2, 3);
     }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void shouldTellTheNodelistToANodeThatHasKeptItsOwnRing(final SimulatedCluster simulated) {
+        begin(simulated, 1, 1, 1);
+        cluster.partition(SimulatedCluster.nodes(1, 2, 4)).runFor(A_WHILE);
+        reload(ClusterFile.of("shop", 1, 1, 1, 1));
+        serve(1, 2, 4);
+
+        cluster.heal();
+        serve(1, 2, 3, 4);
+    }
 }
