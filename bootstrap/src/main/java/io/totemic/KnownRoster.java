@@ -7,6 +7,7 @@ package io.totemic;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.RosterStore;
+import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,7 @@ final class KnownRoster implements RosterStore {
     }
 
     @Override
-    public Optional<ClusterId> lost() {
+    public Optional<LostRoster> lost() {
         return store.lost();
     }
 

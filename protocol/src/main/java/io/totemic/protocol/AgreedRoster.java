@@ -15,10 +15,12 @@ import java.util.TreeMap;
  * @param isSettled whether that identity is final
  * @param number grows with each change of nodes, votes or quorum options
  * @param votes votes of each node; empty without a quorum provider
+ * @param expectedVotes by this roster, or as an operator has set them
  */
-public record AgreedRoster(ClusterId cluster, boolean isSettled, long number, SortedMap<NodeId, Integer> votes) {
+public record AgreedRoster(
+        ClusterId cluster, boolean isSettled, long number, SortedMap<NodeId, Integer> votes, int expectedVotes) {
     /** No votes are counted. */
-    public static final AgreedRoster NONE = new AgreedRoster(ClusterId.NONE, false, 0, new TreeMap<>());
+    public static final AgreedRoster NONE = new AgreedRoster(ClusterId.NONE, false, 0, new TreeMap<>(), 0);
 
     public AgreedRoster {
         votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
@@ -34,5 +36,10 @@ public record AgreedRoster(ClusterId cluster, boolean isSettled, long number, So
         return nodes.asList().stream()
                 .mapToLong(node -> votes.getOrDefault(node, 0))
                 .sum();
+    }
+
+    /** Whether these nodes have more than half of the expected votes. */
+    public boolean isMajority(final NodeSet nodes) {
+        return 2 * votesOf(nodes) > expectedVotes;
     }
 }

@@ -7,10 +7,10 @@ package io.totemic.quorum;
 import io.totemic.membership.FileCondition;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.core.Identity;
+import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -26,7 +26,7 @@ public final class FileRosterStore implements RosterStore {
     private final Executor blocking;
     private final BooleanSupplier hasReplicatedData;
     private final RosterFile.Found found;
-    private final Optional<ClusterId> lost;
+    private final Optional<LostRoster> lost;
     private volatile RosterRecord last;
     private Identity written;
 
@@ -47,8 +47,10 @@ public final class FileRosterStore implements RosterStore {
         this.hasReplicatedData = hasReplicatedData;
         found = file.read();
         lost = found.condition() == FileCondition.DAMAGED
-                ? Optional.of(new ClusterId(
-                        file.marker().read().map(ByteBuffer::getLong).orElse(0L)))
+                ? Optional.of(file.marker()
+                        .read()
+                        .map(marked -> new LostRoster(new ClusterId(marked.getLong()), marked.getLong()))
+                        .orElse(LostRoster.UNKNOWN))
                 : Optional.empty();
         final Identity stored = found.identity();
         written = stored.cluster().isKnown() && !found.clusterName().equals(clusterName) ? stored.renamed() : stored;
@@ -74,7 +76,7 @@ public final class FileRosterStore implements RosterStore {
     }
 
     @Override
-    public Optional<ClusterId> lost() {
+    public Optional<LostRoster> lost() {
         return lost;
     }
 

@@ -4,7 +4,7 @@
  */
 package io.totemic.quorum;
 
-import io.totemic.protocol.ClusterId;
+import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.util.Optional;
 
@@ -33,8 +33,8 @@ public interface RosterStore {
      */
     void store(RosterRecord record, Runnable onStored);
 
-    /** If a record was stored and is lost: its cluster, or {@link ClusterId#NONE}. Called after {@link #load}. */
-    default Optional<ClusterId> lost() {
+    /** Present if a record was stored, and is lost. Called after {@link #load}. */
+    default Optional<LostRoster> lost() {
         return Optional.empty();
     }
 

@@ -18,6 +18,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.quorum.core.LeaseStart;
+import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.NodeMemory;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.QuorumMessage.Parameter;
@@ -124,7 +125,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 new NodeMemory(
                         stored,
                         isDamaged,
-                        rosters.lost().orElse(ClusterId.NONE),
+                        rosters.lost().orElse(LostRoster.UNKNOWN),
                         randomBits,
                         rosters::hasReplicatedData));
 

@@ -9,7 +9,6 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
-import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
 import java.util.Collections;
@@ -42,7 +41,7 @@ final class Agreement {
     private final List<GroupMember> members;
     private final int replicas;
     private final AgreedRoster roster;
-    private final int expectedVotes;
+
     private final boolean canWitness;
     private final boolean canStore;
     private final TreeMap<GroupMember, Report> received = new TreeMap<>();
@@ -59,20 +58,19 @@ final class Agreement {
      *
      * @param members the members that have to report
      * @param replicas number of replicas when all are present, if there is no roster
-     * @param configuration beyond its capabilities, all members behave like the oldest build
+     * @param capabilities what all members support; beyond that they all behave like the oldest build
      */
     Agreement(
             final Round round,
             final List<GroupMember> members,
             final int replicas,
             final AgreedRoster roster,
-            final GroupConfiguration configuration) {
+            final Capabilities capabilities) {
         this.round = round;
         this.members = members;
         this.replicas = replicas;
         this.roster = roster;
-        expectedVotes = configuration.verdict().expectedVotes();
-        final Capabilities capabilities = configuration.capabilities();
+
         canWitness = capabilities.has(Capability.WITNESSES);
         canStore = capabilities.has(Capability.DURABLE_STATE);
         newLife = canWitness ? NewLife.WHEN_QUORATE : NewLife.WHEN_COMPLETE;
@@ -130,12 +128,12 @@ final class Agreement {
         if (!hasRoster()) {
             majorities = new NumberMajorities(reports, replicas, reported > 0 ? reported : replicas, NodeSet.EMPTY);
         } else if (isCountedByVotes()) {
-            majorities = new VoteMajorities(reports, roster, expectedVotes);
+            majorities = new VoteMajorities(reports, roster);
         } else {
-            final NodeSet wanted = NodeMajorities.wanted(reports, roster, expectedVotes, configuredReplicas());
+            final NodeSet wanted = NodeMajorities.wanted(reports, roster, configuredReplicas());
             final int number = wanted.isEmpty() ? configuredReplicas() : wanted.size();
             // Where the expected votes were taken for the number of replicas, the nodes were meant.
-            final int then = reported == 0 || reported == expectedVotes ? number : reported;
+            final int then = reported == 0 || reported == roster.expectedVotes() ? number : reported;
             majorities = reports.chosenSet().hasNodes() && !wanted.isEmpty()
                     ? new NodeMajorities(reports, roster.nodes(), reports.chosenSet(), wanted, isDurable())
                     : new NumberMajorities(reports, number, then, wanted);

@@ -21,9 +21,8 @@ final class Custody {
     private AgreedRoster roster = AgreedRoster.NONE;
     private QuorumVerdict verdict;
 
-    // When the state was last in force.
+    /** When the state was last in force. */
     private AgreedRoster rosterThen = AgreedRoster.NONE;
-    private int expectedVotesThen;
 
     Custody(final ReplicaSet set) {
         this.set = set;
@@ -71,14 +70,14 @@ final class Custody {
                 replicas,
                 ofRound.number() == rosterThen.number()
                         && ofRound.votes().equals(rosterThen.votes())
-                        && verdict.expectedVotes() == expectedVotesThen);
+                        && ofRound.expectedVotes() == rosterThen.expectedVotes());
     }
 
     /** The replica continues from the state that this round has chosen. */
     void onInForce(final Agreement agreement, final GroupConfiguration configuration) {
         set = agreement.nextSet();
         rosterThen = agreement.roster();
-        expectedVotesThen = verdict.expectedVotes();
+
         witnesses.onInForce(configuration);
         if (set.hasNodes()) {
             witnesses.countBy(nodes -> set.isMajority(nodes));
@@ -94,8 +93,8 @@ final class Custody {
     private boolean haveMostVotes(final NodeSet nodes) {
         return verdict.isQuorate()
                 && roster.number() - rosterThen.number() <= 1
-                && 2 * rosterThen.votesOf(nodes) > expectedVotesThen
-                && 2 * roster.votesOf(nodes) > verdict.expectedVotes();
+                && rosterThen.isMajority(nodes)
+                && roster.isMajority(nodes);
     }
 
     /** Enough of the earlier nodes know of this round. Returns whether that completes a change of the nodes. */

@@ -18,8 +18,7 @@ import java.util.function.Predicate;
 record NodeMajorities(Reports reports, NodeSet listed, ReplicaSet then, NodeSet wanted, boolean isDurable)
         implements Majorities {
     /** The nodes that are to hold the state; empty if that cannot be known yet. */
-    static NodeSet wanted(
-            final Reports reports, final AgreedRoster roster, final int expectedVotes, final int replicas) {
+    static NodeSet wanted(final Reports reports, final AgreedRoster roster, final int replicas) {
         final NodeSet present = reports.present().and(roster.nodes());
         final NodeSet before = reports.chosenSet().nodes().and(roster.nodes());
         if (replicas > 0) {
@@ -29,8 +28,8 @@ record NodeMajorities(Reports reports, NodeSet listed, ReplicaSet then, NodeSet 
             return before.isEmpty() ? before : before.plus(present);
         }
         // By an operator, or by last_man_standing.
-        final boolean areSomeGivenUp = expectedVotes < roster.votesOf(roster.nodes());
-        if (areSomeGivenUp && roster.votesOf(present) >= expectedVotes) {
+        final boolean areSomeGivenUp = roster.expectedVotes() < roster.votesOf(roster.nodes());
+        if (areSomeGivenUp && roster.votesOf(present) >= roster.expectedVotes()) {
             return present;
         }
         if (before.isEmpty()) {

@@ -520,7 +520,7 @@ public final class Replica {
         phase = Phase.AGREEING;
         forgetRound(out);
         final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
-        agreement = new Agreement(round, members, replicas(), roster, configuration);
+        agreement = new Agreement(round, members, replicas(), roster, configuration.capabilities());
         if (isBesideOlderBuild() || !fitsInto(roster, out)) {
             // Without this report, no member continues.
             return;

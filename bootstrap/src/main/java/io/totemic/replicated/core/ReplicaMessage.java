@@ -102,12 +102,13 @@ public sealed interface ReplicaMessage {
             final ByteBuffer buffer = ByteBuffer.allocate(2
                     + 4 * Long.BYTES
                     + Short.BYTES
+                    + Integer.BYTES
                     + 2 * Integer.BYTES * roster.votes().size());
             buffer.put((byte) 2).putLong(open.ringSeq).putLong(open.number);
             buffer.putLong(roster.cluster().bits()).put((byte) (roster.isSettled() ? 1 : 0));
             buffer.putLong(roster.number()).putChar((char) roster.votes().size());
             roster.votes().forEach((node, votes) -> buffer.putInt(node.value()).putInt(votes));
-            return buffer.array();
+            return buffer.putInt(roster.expectedVotes()).array();
         }
         if (this instanceof Tell tell) {
             final ByteBuffer buffer = ByteBuffer.allocate(
@@ -198,7 +199,7 @@ public sealed interface ReplicaMessage {
         for (int left = buffer.getChar(); left > 0; left--) {
             votes.put(new NodeId(buffer.getInt()), buffer.getInt());
         }
-        return new AgreedRoster(cluster, isSettled, number, votes);
+        return new AgreedRoster(cluster, isSettled, number, votes, buffer.getInt());
     }
 
     private static Requests requests(final ByteBuffer buffer) {

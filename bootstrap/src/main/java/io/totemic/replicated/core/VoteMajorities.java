@@ -11,13 +11,11 @@ import java.util.function.Predicate;
  * For a state that begins anew wherever there is quorum, as locks do. Only nodes with most of the votes can show that
  * it has not, however many they are.
  */
-record VoteMajorities(Reports reports, AgreedRoster roster, int expectedVotes) implements Majorities {
+record VoteMajorities(Reports reports, AgreedRoster roster) implements Majorities {
     @Override
     public boolean isMajority(final Predicate<Report> which) {
-        return 2
-                        * roster.votesOf(reports.nodesWhere(
-                                which.and(report -> report.counting().hasSameVotes())))
-                > expectedVotes;
+        return roster.isMajority(
+                reports.nodesWhere(which.and(report -> report.counting().hasSameVotes())));
     }
 
     @Override

@@ -318,7 +318,7 @@ final class HandMadeGroup {
             members.keySet().forEach(id -> votes.put(NodeId.of(id), 1));
             member.core.onRoster(
                     new RingId(ring.lowest(), ringSeq),
-                    hasProvider ? new AgreedRoster(new ClusterId(7), true, 1, votes) : AgreedRoster.NONE,
+                    hasProvider ? new AgreedRoster(new ClusterId(7), true, 1, votes, NODES) : AgreedRoster.NONE,
                     member.effects);
         }
         member.core.onConfiguration(

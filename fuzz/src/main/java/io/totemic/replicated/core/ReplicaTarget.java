@@ -69,7 +69,7 @@ public final class ReplicaTarget implements FuzzTarget {
                         new ReplicaMessage.Open(
                                 8,
                                 3,
-                                new AgreedRoster(new ClusterId(5), true, 2, new TreeMap<>(Map.of(NodeId.of(1), 2)))),
+                                new AgreedRoster(new ClusterId(5), true, 2, new TreeMap<>(Map.of(NodeId.of(1), 2)), 2)),
                         new ReplicaMessage.Tell(
                                 ROUND,
                                 version,

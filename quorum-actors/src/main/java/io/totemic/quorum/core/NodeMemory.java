@@ -4,7 +4,6 @@
  */
 package io.totemic.quorum.core;
 
-import io.totemic.protocol.ClusterId;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -13,13 +12,13 @@ import java.util.function.BooleanSupplier;
  *
  * @param record what it had stored of the roster; empty if it has never been in a quorate ring, or has lost that
  * @param isDamaged whether it has lost something that may have denied it quorum
- * @param cluster the one whose record it has lost; {@link ClusterId#NONE} if that is not known
+ * @param lost what it knows of a record that it has lost
  * @param randomBits differ at each start of each node; a new cluster takes its identity from them
  * @param hasReplicatedData whether the node has the state of a map or another state machine by now
  */
 public record NodeMemory(
         Optional<RosterRecord> record,
         boolean isDamaged,
-        ClusterId cluster,
+        LostRoster lost,
         long randomBits,
         BooleanSupplier hasReplicatedData) {}

@@ -69,11 +69,18 @@ public sealed interface QuorumMessage
      * Which cluster the sender takes itself for a node of, and how far that can be trusted.
      *
      * @param randomBits see {@link NodeMemory#randomBits}
+     * @param lostNumber of a roster that it has lost; otherwise 0
      * @param hasData whether it has replicated data
      * @param isConfirmed whether it has been quorate with its file, and with most nodes, since its start
      * @param isDamaged see {@link NodeMemory#isDamaged}; until it has been quorate
      */
-    record Claim(Identity identity, long randomBits, boolean hasData, boolean isConfirmed, boolean isDamaged)
+    record Claim(
+            Identity identity,
+            long randomBits,
+            long lostNumber,
+            boolean hasData,
+            boolean isConfirmed,
+            boolean isDamaged)
             implements QuorumMessage {}
 
     /** The sender has stored the identity that the ring with this sequence proposes. */

@@ -6,7 +6,6 @@ package io.totemic.quorum.core;
 
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -67,7 +66,7 @@ public final class RingTally {
 
     /** The same for a node that had stored {@code record} of the cluster's roster. */
     public RingTally(final VoteQuorumSettings configured, final Optional<RosterRecord> record) {
-        this(configured, new NodeMemory(record, false, ClusterId.NONE, 0, () -> false));
+        this(configured, new NodeMemory(record, false, LostRoster.UNKNOWN, 0, () -> false));
     }
 
     /** The same for a node with this memory. */

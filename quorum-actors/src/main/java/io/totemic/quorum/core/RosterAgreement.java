@@ -73,8 +73,8 @@ final class RosterAgreement {
         this.self = self;
         this.memory = memory;
         this.wanted = wanted;
-        record = memory.record()
-                .orElseGet(() -> RosterRecord.first(wanted).of(new Identity(memory.cluster(), 0, false, false)));
+        record = memory.record().orElseGet(() -> RosterRecord.first(wanted)
+                .of(new Identity(memory.lost().cluster(), 0, false, false)));
         latest = record;
         isDamaged = memory.isDamaged();
     }
@@ -86,6 +86,7 @@ final class RosterAgreement {
             messages.add(new QuorumMessage.Claim(
                     record.identity(),
                     memory.randomBits(),
+                    memory.lost().number(),
                     memory.hasReplicatedData().getAsBoolean(),
                     isConfirmed,
                     isDamaged));
@@ -279,8 +280,7 @@ final class RosterAgreement {
         }
         if (latest.number() == 0 && change == null && isUniform) {
             // Nothing changes for anybody, but from now on this is known to be the roster of the cluster.
-            latest = latest.followedBy(latest.agreed());
-            latest = vetoes == null ? latest : latest.of(nextIdentity(latest.identity()));
+            latest = vetoes == null ? latest.followedBy(latest.agreed()) : firstRecord();
             keep(latest, out);
         }
         if (change == null && wish != null && !(latest.number() > 0 && wish.equals(latest.agreed()))) {
@@ -306,6 +306,14 @@ final class RosterAgreement {
         }
     }
 
+    /** Its number is above those of the rosters that members have lost, so that no old copy passes for a later one. */
+    private RosterRecord firstRecord() {
+        final long lost = members.stream()
+                .mapToLong(member -> member.claim().lostNumber())
+                .reduce(0, Math::max);
+        return new RosterRecord(lost + 1, latest.agreed(), Optional.empty(), nextIdentity(latest.identity()));
+    }
+
     private Consensus countBy(final Roster roster) {
         return Optional.ofNullable(vetoes)
                 .flatMap(known -> known.countBy(roster))
@@ -329,6 +337,7 @@ final class RosterAgreement {
     private void onQuorate(final Effects<QuorumEffect> out) {
         isDamaged = false;
         isConfirmed |= latest.agreed().hasMostOfItsNodes(ring())
+                && wanted.hasMostOfItsNodes(ring())
                 && wanted.equals(wantedBy.get(self))
                 && (vetoes == null || !vetoes.objecting().contains(self));
         if (vetoes != null) {
@@ -434,7 +443,14 @@ final class RosterAgreement {
         if (current != null) {
             current.explanation().votes().forEach(votes::replace);
         }
-        return new AgreedRoster(latest.cluster(), latest.identity().isSettled(), latest.number(), votes);
+        return new AgreedRoster(
+                latest.cluster(),
+                latest.identity().isSettled(),
+                latest.number(),
+                votes,
+                current == null
+                        ? latest.agreed().expectedVotes()
+                        : current.explanation().expectedVotes());
     }
 
     /** Where this node counts by something other than its file, and what an operator can do. */

@@ -19,8 +19,8 @@ import java.util.TreeMap;
  */
 final class RosterCodec {
 
-    /** Identity u64, ring sequence u64, random bits u64, flags u32. */
-    static final int CLAIM_BYTES = 28;
+    /** Identity u64, ring sequence u64, random bits u64, lost number u64, flags u32. */
+    static final int CLAIM_BYTES = 36;
 
     private static final int TWO_NODE = 1;
     private static final int WAIT_FOR_ALL = 2;
@@ -143,7 +143,10 @@ final class RosterCodec {
 
     static void put(final ByteBuffer bytes, final QuorumMessage.Claim claim) {
         final Identity identity = claim.identity();
-        bytes.putLong(identity.cluster().bits()).putLong(identity.ringSeq()).putLong(claim.randomBits());
+        bytes.putLong(identity.cluster().bits())
+                .putLong(identity.ringSeq())
+                .putLong(claim.randomBits())
+                .putLong(claim.lostNumber());
         bytes.putInt((identity.isSettled() ? SETTLED : 0)
                 | (identity.isRenamed() ? RENAMED : 0)
                 | (claim.hasData() ? DATA : 0)
@@ -155,10 +158,12 @@ final class RosterCodec {
         final ClusterId cluster = new ClusterId(bytes.getLong());
         final long ringSeq = bytes.getLong();
         final long randomBits = bytes.getLong();
+        final long lostNumber = bytes.getLong();
         final int bits = bytes.getInt();
         return new QuorumMessage.Claim(
                 new Identity(cluster, ringSeq, (bits & SETTLED) != 0, (bits & RENAMED) != 0),
                 randomBits,
+                lostNumber,
                 (bits & DATA) != 0,
                 (bits & CONFIRMED) != 0,
                 (bits & DAMAGED) != 0);

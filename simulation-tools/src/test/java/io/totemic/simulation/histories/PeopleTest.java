@@ -9,14 +9,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.RosterFile;
+import io.totemic.quorum.core.Identity;
+import io.totemic.quorum.core.Roster;
+import io.totemic.quorum.core.RosterRecord;
+import io.totemic.quorum.core.TallyModes;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.totem.reload.core.ReloadResult;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -211,5 +218,19 @@ final class PeopleTest {
 
         cluster.heal();
         serve(1, 2, 3, 4);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldNotBeTakenOverByAHeavyNodeThatHasRunAlone(final SimulatedCluster simulated) throws IOException {
+        begin(simulated, 1);
+        final ClusterId identity = identityOf(1);
+        final Roster trial = new Roster(new TreeMap<>(Map.of(NodeId.of(2), 1)), 1, TallyModes.PLAIN);
+        final RosterFile file = new RosterFile(cluster.host(2).files(), NodeId.of(2));
+        file.write(
+                new RosterRecord(1, trial, Optional.empty(), new Identity(new ClusterId(9), 4, true, false)), "shop");
+        reload(ClusterFile.of("shop", 1, 3));
+
+        serve(1, 2);
+        assertThat(identityOf(2)).isEqualTo(identity);
     }
 }

@@ -98,6 +98,7 @@ record ApplicationCases(Site site, Namespaces network) {
         reload(1, -1, 1, 3);
         site.put(1, "b");
         reload(2, -1, 1, 1);
+        site.await(site.log(1), "The cluster has agreed on nodes 1 (2 votes) 3 4,");
         site.kill(4);
         site.put(1, "c");
         site.startApplications(4);
