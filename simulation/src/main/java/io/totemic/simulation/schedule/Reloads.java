@@ -107,7 +107,7 @@ final class Reloads {
                 add(steps, until, new Action.Start(node));
             }
             case 2 -> {
-                if (hasVotes) {
+                if (hasVotes && nodes > 1) {
                     final NodeSet part = somebody();
                     add(steps, at, new Action.Partition(List.of(part, all().minus(part))));
                     add(steps, until, new Action.Join());
