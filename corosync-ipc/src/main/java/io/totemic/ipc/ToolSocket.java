@@ -6,6 +6,7 @@ package io.totemic.ipc;
 
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
+import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.ServerSocket;
 import io.totemic.journal.HostConditions;
 import io.totemic.totem.link.SharedFolder;
@@ -46,7 +47,7 @@ final class ToolSocket {
             try {
                 open();
                 isFailureLogged = false;
-                host.onClients("");
+
             } catch (final IOException failure) {
                 release();
                 host.onClients("the socket for tools cannot be opened: " + failure);
@@ -55,6 +56,10 @@ final class ToolSocket {
                     LOG.warn("Totemic's own tools are not served: {}", failure.toString());
                 }
             }
+        }
+        if (server != null) {
+            // Shared memory can run full at any time.
+            host.onClients(Host.missing().orElse(""));
         }
         loop.after(INSPECTION_INTERVAL_MS, this::keepOpen);
     }

@@ -59,6 +59,7 @@ final class DoctorCommand implements Callable<Integer> {
         node.examine(nodeId);
         node.examineHttp(server);
         final HostExamination host = new HostExamination(diagnosis, root);
+        host.examineServiceOptions();
         host.examineJava();
         host.examineMounts();
         host.examineNeighbours();

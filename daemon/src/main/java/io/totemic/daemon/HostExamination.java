@@ -100,7 +100,27 @@ record HostExamination(Diagnosis diagnosis, Path root) {
                     "the watchdog of Proxmox's HA resets a host that has no quorum for a minute",
                     "systemctl stop pve-ha-lrm on all hosts, then pve-ha-crm; start them after the switch");
         }
+        if (processes.isRunning("corosync-notify")) {
+            diagnosis.warning(
+                    "notifyd",
+                    "Totemic's corosync-notifyd refuses the options for D-Bus (-d) and SNMP (-s, -m, -c)",
+                    "replace them by --exec COMMAND in its OPTIONS after the switch");
+        }
         examinePacemaker();
+    }
+
+    /** Options of the service that make it differ from what was examined. */
+    void examineServiceOptions() {
+        for (final Path file : List.of(root.resolve("etc/default/corosync"), root.resolve("etc/sysconfig/corosync"))) {
+            HostProcesses.lines(file).stream()
+                    .filter(line ->
+                            line.matches("\\s*((COROSYNC_)?OPTIONS|COROSYNC_MAIN_CONFIG_FILE|JAVA_HOME|STATE_DIRECTORY)"
+                                    + "=[\"']?[^\"'].*"))
+                    .forEach(line -> diagnosis.warning(
+                            "service",
+                            file + " has " + line.strip(),
+                            "run the doctor with the same file, address and variables; see also corosync(8)"));
+        }
     }
 
     private void examinePacemaker() throws InterruptedException {

@@ -40,6 +40,8 @@ final class LogfileAppender extends FileAppender<ILoggingEvent> {
 
     @Override
     public void openFile(final String name) throws IOException {
+        // Each time, because rotation frees the name.
+        TrustedPath.check(Path.of(name));
         super.openFile(name);
         openFile = named();
         lookedNs = clock.getAsLong();

@@ -12,6 +12,7 @@ import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
+import io.totemic.config.SubsystemLogging;
 import io.totemic.daemon.state.StateInspection;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
@@ -89,9 +90,21 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
         } catch (final StartFailure unlisted) {
             diagnosis.obstacle("file", unlisted.getMessage(), "give exactly one node an address of this host");
         }
-        final LogTargets.Logfile log = config.logging().targets().logfile();
-        if (log.isOn() && isWritable("log", Path.of(log.path()), "logging.logfile")) {
-            diagnosis.fine("log", log.path());
+        Stream.concat(
+                        Stream.of(config.logging().targets()),
+                        config.logging().subsystems().stream().map(SubsystemLogging::targets))
+                .map(LogTargets::logfile)
+                .filter(LogTargets.Logfile::isOn)
+                .map(log -> Path.of(log.path()))
+                .distinct()
+                .forEach(this::examineLog);
+    }
+
+    private void examineLog(final Path log) {
+        if (Files.isDirectory(log)) {
+            diagnosis.obstacle("log", log + " is a directory", "name a file in logging.logfile");
+        } else if (isWritable("log", log, "logging.logfile")) {
+            diagnosis.fine("log", log.toString());
         }
     }
 

@@ -103,6 +103,7 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
      */
     int run() throws InterruptedException {
         boolean isLogging = false;
+        boolean isOnStandardError = false;
         FlightRecorder recorder = null;
         try {
             final ConfigEdition edition = load(configFile);
@@ -113,7 +114,8 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             // Before syslog is opened, which would hide why native code cannot be loaded.
             final boolean isForClients = service != null && ClientService.checkForService(configFile);
             NodeLogging.configure(config.logging(), service == null ? NodeLogging.PROGRAM : service, System.err);
-            isLogging = NodeLogging.isOnStandardError(config.logging());
+            isLogging = true;
+            isOnStandardError = NodeLogging.isOnStandardError(config.logging());
             final NodeId self = named == null ? local.awaited(MAIN::warn) : named;
             trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
             if (traceFile != null) {
@@ -129,7 +131,8 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
         } catch (final StartFailure failure) {
             if (isLogging) {
                 MAIN.error(failure.getMessage());
-            } else {
+            }
+            if (!isOnStandardError) {
                 System.err.println(failure.getMessage());
             }
             return failure.exitStatus();

@@ -28,7 +28,7 @@ final class TrustedPath {
     /**
      * Checks the parts of a path that exist, and the entries of a directory to which all users can write.
      *
-     * @throws IOException if one of them is in a shared folder and belongs to a third user
+     * @throws IOException if one of them is in a shared folder and belongs to a third user, or is a misleading link
      */
     static void check(final Path path) throws IOException {
         if (!isRoot()) {
@@ -50,11 +50,20 @@ final class TrustedPath {
                 checkOwner(part);
             }
             if (Files.isSymbolicLink(part)) {
+                checkLink(part);
                 if (linksLeft == 0) {
                     throw new IOException(part + " is a loop of links");
                 }
                 checkParts(part.resolveSibling(Files.readSymbolicLink(part)), linksLeft - 1);
             }
+        }
+    }
+
+    /** In any folder, such as one for the logs of a group: a user's link may lead root only to what is that user's. */
+    private static void checkLink(final Path link) throws IOException {
+        final Object owner = Files.getAttribute(link, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+        if (!owner.equals(0) && !(Files.exists(link) && owner.equals(Files.getAttribute(link, "unix:uid")))) {
+            throw new IOException(link + " is a link of user " + owner + " to what is not that user's: remove it");
         }
     }
 

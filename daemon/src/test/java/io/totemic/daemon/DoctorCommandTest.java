@@ -102,4 +102,19 @@ final class DoctorCommandTest {
 
         assertThat(said.toString()).containsPattern("OBSTACLE +state .*roster_1");
     }
+
+    @Test
+    void shouldExamineAllLogsAndTheOptionsOfTheService() throws IOException {
+        final Path file = config("secauth: off", LoneNode.freeUdpPort());
+        Files.writeString(
+                file,
+                Files.readString(file) + "logging {\nlogger_subsys {\nsubsys: QUORUM\nto_logfile: yes\nlogfile: " + root
+                        + "\n}\n}\n");
+        write("etc/default/corosync", "OPTIONS=\"\"\n#JAVA_HOME=/a\nJAVA_HOME=/b\n");
+
+        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+        new HostExamination(diagnosis, root).examineServiceOptions();
+
+        assertThat(said.toString()).contains("is a directory", "JAVA_HOME=/b").containsOnlyOnce("WARNING   service");
+    }
 }

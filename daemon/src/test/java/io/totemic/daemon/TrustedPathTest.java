@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,5 +30,16 @@ final class TrustedPathTest {
         for (final Path path : List.of(theirs.resolve("log"), link.resolve("log"), folder)) {
             assertThatThrownBy(() -> TrustedPath.check(path)).hasMessageContaining("theirs belongs to user 65534");
         }
+    }
+
+    @Test
+    void shouldRefuseTheLinkOfAUserToAFileOfRoot(@TempDir final Path folder) throws IOException {
+        assumeTrue(TrustedPath.isRoot());
+        final Path link = Files.createSymbolicLink(folder.resolve("log"), Files.createFile(folder.resolve("kept")));
+        TrustedPath.check(link);
+
+        Files.setAttribute(link, "unix:uid", 65534, LinkOption.NOFOLLOW_LINKS);
+
+        assertThatThrownBy(() -> TrustedPath.check(link)).hasMessageContaining("is a link of user 65534");
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
@@ -78,6 +79,12 @@ final class DriverDirectory {
         final String own = System.getProperty(SharedFolder.RUN_DIRECTORY_PROPERTY);
         if (own == null) {
             return SHARED_MEMORY;
+        }
+        try {
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(Path.of(own)), PosixFilePermissions.fromString("rwxr-xr-x"));
+        } catch (final IOException usuallyThere) {
+            LOG.debug("{} was not created: {}", own, usuallyThere.toString());
         }
         removeLeftovers(SHARED_MEMORY);
         removeLeftovers(Path.of(own));
