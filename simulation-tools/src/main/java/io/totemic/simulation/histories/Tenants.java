@@ -176,7 +176,7 @@ final class Tenants {
             table = context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
             totemic.quorum()
-                    .subscribe(context.messageAdapter(
+                    .subscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new OfQuorum(changed.status())));
             context.getSelf().tell(new Call());
         }
