@@ -83,6 +83,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
 
+    /** How long a request that waits for no holder still waits for the replicas. */
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
+
     /** Pekko's timers accept no more than 248 days. */
     private static final Duration PATIENCE_MAX = Duration.ofDays(200);
 
@@ -130,6 +133,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         this.timers = timers;
         watch = new RingWatch<>(node, delay, timers, Watched::new);
         this.node = node;
+        requests.onAgreeing();
         holders = new Holders(context, node, new Leaving(), Receipt::new);
         replica = context.spawn(
                 ReplicatedStateMachine.create(
@@ -327,19 +331,26 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final boolean isPatient = patience == null || !patience.isZero();
         final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, effects);
         claims.put(number, claim);
-        if (isPatient && patience != null && patience.compareTo(PATIENCE_MAX) < 0) {
-            timers.startSingleTimer(number, new PatienceOver(number), patience);
+        if (patience != null && patience.compareTo(PATIENCE_MAX) < 0) {
+            timers.startSingleTimer(number, new PatienceOver(number), isPatient ? patience : ANSWERED_WITHIN);
         }
         return number;
     }
 
     private void onNews() {
+        if (tenure == null && watch.isStarting()) {
+            // The first request must not be refused just because the table was opened a moment ago.
+            return;
+        }
         switch (watch.standing()) {
             case IN_FORCE -> {
-                requests.onState(view.state(), LockTableMachine.tokenOf(view.place()), view.self(), effects);
+                final Effects<TableEffect> compared = new Effects<>();
+                requests.onState(view.state(), LockTableMachine.tokenOf(view.place()), view.self(), compared);
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
                 }
+                // The end of the takeover delay goes before the requests that it would have refused.
+                compared.drainTo(effects::add);
                 if (tenure == null || !tenure.ring().equals(view.ring())) {
                     tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember);
                     // Losses first: only what remains granted is confirmed.

@@ -133,6 +133,15 @@ final class RingWatch<M> {
         return standing;
     }
 
+    /** Whether the locks are not in force, but nothing is known against that. */
+    boolean isStarting() {
+        return standing != Standing.IN_FORCE
+                && (verdict == null
+                        || verdict.ringId() == null
+                        || viewRing == null
+                        || (isPrimary && role != Role.SUSPENDED));
+    }
+
     /** Whether the replica speaks of the current ring, which is quorate. */
     boolean isSameRing() {
         return viewRing != null

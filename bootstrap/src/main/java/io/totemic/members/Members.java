@@ -14,6 +14,7 @@ import io.totemic.config.NodeConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class Members implements AutoCloseable {
     /** Replaces the attributes of this node. */
     public record Describe(Map<String, String> attributes) implements Command {
         public Describe {
-            attributes = Map.copyOf(attributes);
+            attributes = checked(attributes);
         }
     }
 
@@ -152,8 +153,17 @@ public final class Members implements AutoCloseable {
 
     /** The same as an actor. Spawn one on each node. */
     public static Behavior<Command> create(final TotemicNode node, final Map<String, String> attributes) {
-        final Map<String, String> copy = new TreeMap<>(attributes);
+        final Map<String, String> copy = checked(attributes);
         return WholeSteps.only(Behaviors.setup(context -> new MembersActor(context, node, copy)));
+    }
+
+    /** A copy. All nodes would wait for the attributes of one that cannot send them. */
+    private static Map<String, String> checked(final Map<String, String> attributes) {
+        final Map<String, String> copy = Collections.unmodifiableMap(new TreeMap<>(attributes));
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(copy.toString())) {
+            throw new IllegalArgumentException("an attribute has half of a surrogate pair, which cannot be sent");
+        }
+        return copy;
     }
 
     /** The methods for an actor that was spawned with {@link #create}. */

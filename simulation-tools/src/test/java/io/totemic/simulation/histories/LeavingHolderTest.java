@@ -68,7 +68,7 @@ final class LeavingHolderTest {
     void shouldGrantAtOnceOnTheOnlyNode(final SimulatedCluster cluster) {
         final PerNode<LockTable.Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
         cluster.start();
-        assertThat(cluster.await(new Locks(tables.on(1)).acquire("a", EXCLUSIVE, SOON), SOON))
+        assertThat(cluster.await(new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO), SOON))
                 .isInstanceOf(Held.class);
     }
 }
