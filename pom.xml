@@ -98,6 +98,7 @@
     <junit.version>5.12.2</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <jazzer.version>0.24.0</jazzer.version>
+    <guava.version>33.4.8-jre</guava.version>
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
     <scalatest.version>3.2.19</scalatest.version>
@@ -205,6 +206,7 @@
       <!-- test: EPL-2.0, Apache-2.0, EPL-2.0, Apache-2.0, Apache-2.0, Apache-2.0 -->
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.scalatest</groupId><artifactId>scalatest_2.13</artifactId><version>${scalatest.version}</version></dependency>

@@ -285,6 +285,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         final Executor blocking = blocking();
         blocking.execute(() -> {
             try {
+                JvmFlags.check();
                 open(settings, around, probe, file, blocking);
             } catch (final RuntimeException | Error e) {
                 protocolActors.completeExceptionally(e);

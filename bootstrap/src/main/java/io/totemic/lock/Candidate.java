@@ -4,10 +4,10 @@
  */
 package io.totemic.lock;
 
+import io.totemic.calls.Refresh;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
  * <p>Safe from any thread.
  */
 final class Candidate {
-    private static final String KEY = "leader";
+    static final String KEY = "leader";
     private static final Logger LOCK = LoggerFactory.getLogger("totemic.LOCK");
 
     private final Locks locks;
-    private final Executor callbacks;
+
     private final LeaderElection.Listener listener;
-    private final AtomicInteger changes = new AtomicInteger();
+    private final Refresh refresh;
     private volatile Locks.Held held;
     private volatile Locks.Held resigned;
 
@@ -34,7 +34,7 @@ final class Candidate {
 
     Candidate(final Locks locks, final Executor callbacks, final LeaderElection.Listener listener) {
         this.locks = locks;
-        this.callbacks = callbacks;
+        refresh = new Refresh(callbacks, this::compare);
         this.listener = listener;
     }
 
@@ -43,8 +43,8 @@ final class Candidate {
         locks.acquire(KEY, LockTable.Mode.EXCLUSIVE, null).thenAccept(attempt -> {
             if (attempt instanceof Locks.Held granted) {
                 held = granted;
-                granted.caller().onChange(this::onChange);
-                onChange();
+                granted.caller().onChange(refresh::request);
+                refresh.request();
             }
         });
     }
@@ -59,17 +59,7 @@ final class Candidate {
         final Locks.Held now = held;
         if (now != null && now.caller().grant() != 0) {
             resigned = now;
-            onChange();
-        }
-    }
-
-    private void onChange() {
-        if (changes.getAndIncrement() == 0) {
-            callbacks.execute(() -> {
-                for (int seen = changes.get(); seen > 0; seen = changes.addAndGet(-seen)) {
-                    compare();
-                }
-            });
+            refresh.request();
         }
     }
 

@@ -6,9 +6,12 @@ package io.totemic.lock;
 
 import io.totemic.Totemic;
 import io.totemic.calls.Callbacks;
+import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.Role;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -49,10 +52,12 @@ public final class LeaderElection implements AutoCloseable {
         default void onDeposed() {}
     }
 
+    private final Totemic totemic;
     private final Locks locks;
     private final Candidate candidate;
 
     private LeaderElection(final Totemic totemic, final String name, final Listener listener) {
+        this.totemic = totemic;
         locks = Locks.open(totemic, TABLE_PREFIX + Objects.requireNonNull(name, "name"));
         candidate = new Candidate(locks, Callbacks.of(totemic.system()), listener);
         candidate.stand();
@@ -79,6 +84,27 @@ public final class LeaderElection implements AutoCloseable {
      */
     public Optional<Place> token() {
         return candidate.token();
+    }
+
+    /** The node that leads or is about to, as far as this one knows. Empty without quorum. Not for exclusion. */
+    public CompletionStage<Optional<NodeId>> leader() {
+        return locks.state(Candidate.KEY)
+                .thenApply(state -> state.holders().stream().findFirst().filter(node -> state.role() == Role.SERVING));
+    }
+
+    /** The name of that node in the nodelist, or else its address. */
+    public CompletionStage<Optional<String>> leaderName() {
+        return leader().thenCompose(leader -> leader.isEmpty()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : totemic.settings().thenApply(settings -> settings.configured().stream()
+                        .filter(node -> node.nodeId().equals(leader.get()))
+                        .map(node -> node.name().isEmpty() ? node.address() : node.name())
+                        .findFirst()));
+    }
+
+    /** Whether this was closed. */
+    public boolean isClosed() {
+        return locks.isClosed();
     }
 
     /** Asks this node to let the next candidate lead, and to wait behind all others. No effect unless it leads. */

@@ -14,6 +14,7 @@ import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -111,6 +112,8 @@ public final class LockTable {
     record Call(Caller caller, Mode mode, Duration patience) implements Command {}
 
     record Withdraw(Caller caller) implements Command {}
+
+    record CallState(String key, Consumer<State> client) implements Command {}
 
     record Attach(PendingCalls calls) implements Command {}
 

@@ -223,6 +223,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             requests.compareAll(effects);
         } else if (message instanceof GetState get) {
             get.replyTo().tell(stateOf(get.key()));
+        } else if (message instanceof LockTable.CallState get) {
+            get.client().accept(stateOf(get.key()));
         } else if (message instanceof Call call) {
             onCall(call);
         } else if (message instanceof Withdraw withdrawn) {

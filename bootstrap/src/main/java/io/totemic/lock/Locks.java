@@ -14,10 +14,14 @@ import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.Role;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -36,6 +40,7 @@ public final class Locks implements AutoCloseable {
     private final ActorRef<Command> table;
     private final PendingCalls calls = new PendingCalls();
     private final Runnable onClose;
+    private final Map<FencedLock.Holder, FencedLock.Hold> holds = new ConcurrentHashMap<>();
 
     /** The locks of the table on this node. Keep this object as long as the table. */
     public Locks(final ActorRef<Command> table) {
@@ -210,6 +215,32 @@ public final class Locks implements AutoCloseable {
         } catch (final ExecutionException e) {
             throw new IllegalStateException("an attempt does not fail", e);
         }
+    }
+
+    /** The lock of this key as one of the JDK, which a thread owns and may enter again. */
+    public FencedLock reentrantLock(final String key) {
+        return readWriteLock(key).writeLock();
+    }
+
+    /** The same, with a read lock that threads on any nodes share. */
+    public FencedReadWriteLock readWriteLock(final String key) {
+        LockTable.check(key, null);
+        return new FencedReadWriteLock(
+                new FencedLock(this, holds, key, Mode.SHARED), new FencedLock(this, holds, key, Mode.EXCLUSIVE));
+    }
+
+    /** What this node knows of a lock. Sends nothing to other nodes. */
+    public CompletionStage<LockTable.State> state(final String key) {
+        LockTable.check(key, null);
+        return calls.call(
+                0,
+                (cause, explanation) -> new LockTable.State(Role.SUSPENDED, List.of(), 0),
+                call -> table.tell(new LockTable.CallState(key, state -> call.answer(() -> state))));
+    }
+
+    /** Whether this was closed, or its table has stopped. */
+    public boolean isClosed() {
+        return calls.isRefusing();
     }
 
     /** Begins {@link #closeAsync}, and does not wait. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -30,7 +31,8 @@ final class MapCalls<K, V> {
     private final ActorRef<ReplicatedMap.Command<K, V>> actor;
     private final PendingCalls pending = new PendingCalls();
     private final Runnable onClose;
-    private volatile Snapshot<K, V> latest = Snapshot.nothing();
+    private final List<EntryListener<K, V>> listeners = new CopyOnWriteArrayList<>();
+    private volatile MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
 
     /** Null while only the actor knows it. */
     private volatile EntryCodec<K, V> codec;
@@ -47,11 +49,38 @@ final class MapCalls<K, V> {
     }
 
     void show(final Snapshot<K, V> now) {
-        latest = now;
+        latest = latest.next(now);
+        listeners.forEach(EntryListener::onChange);
+    }
+
+    MapEvents.Seen<K, V> seen() {
+        return latest;
+    }
+
+    Subscription listen(final EntryListener.Step<K, V> step) {
+        final EntryListener<K, V> listener = new EntryListener<>(this, step);
+        listeners.add(listener);
+        if (latest.map().isServing()) {
+            listener.onChange();
+        }
+        return listener;
+    }
+
+    void remove(final EntryListener<K, V> listener) {
+        listeners.remove(listener);
+    }
+
+    /** The key as it is now. */
+    Supplier<EntryCodec.Key> encoded(final K key) {
+        if (codec == null) {
+            return () -> codec.key(key);
+        }
+        final EntryCodec.Key encoded = codec.key(key);
+        return () -> encoded;
     }
 
     Snapshot<K, V> latest() {
-        return pending.isRefusing() ? latest.suspended() : latest;
+        return pending.isRefusing() ? latest.map().suspended() : latest.map();
     }
 
     PendingCalls pending() {
@@ -81,16 +110,13 @@ final class MapCalls<K, V> {
     /** Makes a call with the key as it is now. */
     private <T> Reply<T> withKey(final K key, final Function<Supplier<EntryCodec.Key>, Reply<T>> call) {
         Objects.requireNonNull(key, "key");
-        if (codec == null) {
-            return call.apply(() -> codec.key(key));
-        }
-        final EntryCodec.Key encoded;
+        final Supplier<EntryCodec.Key> encoded;
         try {
-            encoded = codec.key(key);
+            encoded = encoded(key);
         } catch (final RuntimeException e) {
             return refused(e);
         }
-        return call.apply(() -> encoded);
+        return call.apply(encoded);
     }
 
     <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {

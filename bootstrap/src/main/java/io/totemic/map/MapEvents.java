@@ -23,6 +23,13 @@ final class MapEvents {
      * @param interruptions changes whenever the map does not serve; then any entry may change
      */
     record Seen<K, V>(Snapshot<K, V> map, long interruptions) {
+        /** The keys that have changed since an earlier state that served; empty if any may have. */
+        Optional<SortedSet<Bytes>> changedSince(final Seen<K, V> before) {
+            return before.interruptions == interruptions
+                    ? map.state().changedSince(before.map.state())
+                    : Optional.empty();
+        }
+
         Seen<K, V> next(final Snapshot<K, V> now) {
             return new Seen<>(now, now.isServing() ? interruptions : interruptions + 1);
         }
@@ -37,9 +44,7 @@ final class MapEvents {
         if (!now.map.isServing()) {
             return wasServing ? Optional.of(new Suspended<>()) : Optional.empty();
         }
-        final Optional<SortedSet<Bytes>> keys = wasServing && before.interruptions == now.interruptions
-                ? now.map.state().changedSince(before.map.state())
-                : Optional.empty();
+        final Optional<SortedSet<Bytes>> keys = wasServing ? now.changedSince(before) : Optional.empty();
         return keys.isEmpty()
                 ? Optional.of(new Whole<>(now.map))
                 : keys.filter(some -> !some.isEmpty()).map(some -> changed(some, now.map, codec));

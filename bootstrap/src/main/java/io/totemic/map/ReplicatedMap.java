@@ -21,6 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -316,6 +318,38 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     /** Notifies the watcher of the map and its changes until the watcher stops. */
     public void watch(final ActorRef<Event<K, V>> watcher) {
         actor.tell(new Watch<>(watcher));
+    }
+
+    /**
+     * Calls the listener with the entry under this key, and again when that has changed. Calls come one at a time, on a
+     * thread that may block, and only while the map serves. A slow listener skips to the latest entry.
+     */
+    public Subscription watch(final K key, final Consumer<Optional<Entry<V>>> listener) {
+        return calls.listen(EntryListener.ofKey(
+                calls.encoded(Objects.requireNonNull(key, "key")), Objects.requireNonNull(listener, "listener")));
+    }
+
+    /**
+     * The same for each entry whose key begins with this one. The entry is empty if it was removed.
+     *
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
+        return calls.listen(EntryListener.ofPrefix(prefix, Objects.requireNonNull(listener, "listener")));
+    }
+
+    /**
+     * This map as one of the JDK, whose methods wait for the cluster. Those for one key are linearizable; an iterator
+     * shows one moment. They throw {@link NotDoneException}, with {@link Reason#UNKNOWN} if the thread is interrupted.
+     * What they write has no lifetime.
+     */
+    public ConcurrentMap<K, V> asMap() {
+        return new BlockingMap<>(this);
+    }
+
+    /** Whether this was closed or destroyed, or its actor has stopped. */
+    public boolean isClosed() {
+        return calls.pending().isRefusing();
     }
 
     /** Begins {@link #closeAsync}, and does not wait. */

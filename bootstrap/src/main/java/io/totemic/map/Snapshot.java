@@ -4,6 +4,8 @@
  */
 package io.totemic.map;
 
+import io.totemic.SerializedPayloads;
+import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -11,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * All entries of a map at one place in the order. It never changes, and shares its entries with the map, so taking one
@@ -62,6 +66,46 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
         final Map<K, Entry<V>> entries = new LinkedHashMap<>();
         forEach(entries::put);
         return entries;
+    }
+
+    /**
+     * A copy of the entries whose keys begin with this one. With a codec of your own, all keys are decoded for that.
+     *
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    public Map<K, Entry<V>> startingWith(final K prefix) {
+        final Map<K, Entry<V>> entries = new LinkedHashMap<>();
+        keysStartingWith(prefix)
+                .forEach(key -> entries.put(keyOf(key), entryAt(key).orElseThrow()));
+        return entries;
+    }
+
+    static String textOf(final Object prefix) {
+        if (prefix instanceof String text) {
+            return text;
+        }
+        throw new IllegalArgumentException("only keys that are strings have a prefix");
+    }
+
+    Stream<Bytes> keysStartingWith(final K prefix) {
+        final String text = textOf(prefix);
+        if (codec == null) {
+            return Stream.empty();
+        }
+        final Predicate<Bytes> matches = key -> textOf(keyOf(key)).startsWith(text);
+        // Pekko writes a string as a fixed header and UTF-8, so those with one prefix are neighbours.
+        return codec.keys() instanceof SerializedPayloads<K>
+                ? state.entries().tailMap(codec.key(prefix).bytes()).keySet().stream()
+                        .takeWhile(matches)
+                : state.entries().keySet().stream().filter(matches);
+    }
+
+    K keyOf(final Bytes key) {
+        return codec.key(key);
+    }
+
+    Optional<Entry<V>> entryAt(final Bytes key) {
+        return find(new EntryCodec.Key(key, null));
     }
 
     /** Number of entries. */

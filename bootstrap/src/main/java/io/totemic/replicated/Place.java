@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import java.util.Comparator;
+import java.util.HexFormat;
 
 /**
  * The place of a command in the order of all commands. Places increase at every replica and across all partitions: the
@@ -25,6 +26,11 @@ public record Place(long life, long index) implements Comparable<Place> {
     @Override
     public int compareTo(final Place other) {
         return ORDER.compare(this, other);
+    }
+
+    /** 32 hexadecimal digits that sort as places do: a fencing token for one column, such as {@code CHAR(32)}. */
+    public String toSortableString() {
+        return HexFormat.of().toHexDigits(life) + HexFormat.of().toHexDigits(index);
     }
 
     @Override

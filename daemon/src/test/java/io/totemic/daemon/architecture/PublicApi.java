@@ -44,6 +44,7 @@ final class PublicApi {
             "io.totemic",
             "io.totemic.annotation",
             "io.totemic.config",
+            "io.totemic.embedded",
             "io.totemic.lock",
             "io.totemic.map",
             "io.totemic.members",

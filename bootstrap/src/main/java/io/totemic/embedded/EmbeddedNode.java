@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.embedded;
+
+import io.totemic.Totemic;
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.lock.Locks;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A running node with an actor system of its own.
+ *
+ * <pre>
+ * try (EmbeddedNode node = EmbeddedNode.startAlone()) {
+ *     node.map("visits", String.class, Long.class).asMap().merge("home", 1L, Long::sum);
+ * }
+ * </pre>
+ *
+ * <p>Maps and elections are opened at the first call for their name, and later calls return the same object. Safe from
+ * any thread.
+ */
+public final class EmbeddedNode implements AutoCloseable {
+    private record OpenMap(List<Class<?>> types, ReplicatedMap<?, ?> map) {}
+
+    private final Totemic totemic;
+
+    private final Locks locks;
+    private final Map<String, OpenMap> maps = new HashMap<>();
+    private final Map<String, LeaderElection> elections = new HashMap<>();
+
+    EmbeddedNode(final Totemic totemic) {
+        this.totemic = totemic;
+
+        locks = Locks.open(totemic, "totemic.default");
+    }
+
+    /**
+     * Starts a cluster of one node, for a laptop or a test: on a free port of the loopback interface, with a random key
+     * and a temporary state directory. Reads no configuration.
+     *
+     * @throws IllegalStateException if the JVM lacks a flag, which the message names
+     */
+    public static EmbeddedNode startAlone() {
+        return NodeBuilder.startAlone();
+    }
+
+    /** Begins the settings of a node of the cluster with this name. */
+    public static NodeBuilder builder(final String clusterName) {
+        return new NodeBuilder(clusterName);
+    }
+
+    /** The lock of this key; the short form of {@code locks().reentrantLock(key)}. */
+    public FencedLock lock(final String key) {
+        return locks.reentrantLock(key);
+    }
+
+    /** The lock table that all such nodes have. */
+    public Locks locks() {
+        return locks;
+    }
+
+    /**
+     * The durable map of this name. Call this on each node when it starts. For other settings use
+     * {@link ReplicatedMap#open} with {@link #totemic()}.
+     *
+     * @throws IllegalArgumentException if it is open with other types
+     */
+    @SuppressWarnings("unchecked") // the types are compared
+    public synchronized <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
+        maps.values().removeIf(open -> open.map.isClosed());
+        final List<Class<?>> types = List.of(keys, values);
+        final OpenMap open = maps.computeIfAbsent(
+                name,
+                same -> new OpenMap(
+                        types,
+                        ReplicatedMap.open(
+                                totemic, name, MapSettings.of(keys, values).durable())));
+        if (!open.types.equals(types)) {
+            throw new IllegalArgumentException("map " + name + " is open with " + open.types + ", not " + types);
+        }
+        return (ReplicatedMap<K, V>) open.map;
+    }
+
+    /** The election of this name, in which this node is a candidate from the first call on. */
+    public synchronized LeaderElection election(final String name) {
+        elections.values().removeIf(LeaderElection::isClosed);
+        return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, name));
+    }
+
+    /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
+    public boolean isReady() {
+        return totemic.replicas().areServing();
+    }
+
+    /** The whole API. */
+    public Totemic totemic() {
+        return totemic;
+    }
+
+    /** Hands over, leaves the cluster, and waits until the actor system has ended. The exit of the JVM does so too. */
+    @Override
+    public void close() {
+        totemic.system().terminate();
+        totemic.system().getWhenTerminated().toCompletableFuture().join();
+    }
+}

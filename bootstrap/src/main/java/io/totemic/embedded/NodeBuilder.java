@@ -1,0 +1,230 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.embedded;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.Totemic;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * The settings of an {@link EmbeddedNode}. It needs {@link #peers} or {@link #dns}, and a key or {@link #unencrypted}.
+ * Whatever is not set here comes from {@code application.conf} and system properties, if there are any.
+ */
+public final class NodeBuilder {
+    private static final String TOTEM = "totemic.cluster.totem.";
+    private static final String NODES = "totemic.cluster.nodelist.node";
+    private static final String DNS = "totemic.discovery.dns.name";
+    private static final int KEY_BYTES = 128;
+
+    /** One key of each {@code reference.conf} that a shaded jar may have dropped. */
+    private static final List<String> REFERENCE_KEYS =
+            List.of("pekko.actor.provider", "pekko.actor.typed", "pekko.serialization.jackson", "totemic.replicas");
+
+    private final Map<String, Object> values = new TreeMap<>();
+    private final SortedMap<Integer, String> peers = new TreeMap<>();
+    private Config further = ConfigFactory.empty();
+    private String self;
+
+    NodeBuilder(final String clusterName) {
+        set(TOTEM + "cluster_name", clusterName);
+    }
+
+    /** Host names or addresses of all nodes, this one included. Their order gives their ids, so it must stay. */
+    public NodeBuilder peers(final String... addresses) {
+        Arrays.stream(addresses).forEach(address -> peer(peers.isEmpty() ? 1 : peers.lastKey() + 1, address));
+        return this;
+    }
+
+    /** One node with its id, for a list from which nodes have been removed. */
+    public NodeBuilder peer(final int id, final String address) {
+        if (peers.putIfAbsent(id, Objects.requireNonNull(address, "address")) != null) {
+            throw new IllegalArgumentException("two peers have the id " + id);
+        }
+        return this;
+    }
+
+    /** Which of the peers this node is. Needed unless exactly one has an address of this host. */
+    public NodeBuilder self(final String address) {
+        self = address;
+        return this;
+    }
+
+    /** Takes the nodes from the SRV records of this name, which must list so many before the very first start. */
+    public NodeBuilder dns(final String name, final int initialNodes) {
+        return set(DNS, name).set("totemic.discovery.dns.initial-nodes", initialNodes);
+    }
+
+    /** The file with the key of the cluster: 128 to 4096 random bytes, readable only by its owner. */
+    public NodeBuilder keyFile(final Path file) {
+        return set(TOTEM + "keyfile", file.toString());
+    }
+
+    /** The key itself, 128 to 4096 random characters. */
+    public NodeBuilder key(final String key) {
+        return set(TOTEM + "key", key);
+    }
+
+    /** Without a key: whoever can send to a node controls the cluster. */
+    public NodeBuilder unencrypted() {
+        return set(TOTEM + "secauth", "off");
+    }
+
+    /** The UDP port of all nodes; 5405 by default. */
+    public NodeBuilder port(final int port) {
+        return set(TOTEM + "interface.mcastport", port);
+    }
+
+    /** Where the node stores its state; by default below {@code totemic-state} in the working directory. */
+    public NodeBuilder stateDirectory(final Path directory) {
+        return set("totemic.cluster.system.state_dir", directory.toString());
+    }
+
+    /** Any other settings, with the keys of {@code reference.conf}. */
+    public NodeBuilder config(final Config config) {
+        further = config.withFallback(further);
+        return this;
+    }
+
+    private NodeBuilder set(final String path, final Object value) {
+        values.put(path, Objects.requireNonNull(value, path));
+        return this;
+    }
+
+    /**
+     * Starts the node. Returns when its port is open, without waiting for the others; with {@link #dns}, when enough
+     * nodes are listed. Throws what {@link Totemic#start()} fails with.
+     *
+     * @throws IllegalStateException if nodes or key are missing, or the thread is interrupted
+     */
+    public EmbeddedNode start() {
+        return start(ConfigFactory.defaultOverrides().withFallback(ConfigFactory.defaultApplication()), () -> {});
+    }
+
+    static EmbeddedNode startAlone() {
+        final byte[] key = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(key);
+        final NodeBuilder builder = new NodeBuilder("alone").peers("127.0.0.1").set("totemic.last-will", false);
+        final Path directory;
+        try (DatagramSocket free = new DatagramSocket(0)) {
+            // Readable only by its owner, and so is a temporary file.
+            directory = Files.createTempDirectory("totemic-");
+            builder.port(free.getLocalPort())
+                    .stateDirectory(directory)
+                    .keyFile(Files.write(Files.createTempFile(directory, "key", ""), key));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return builder.start(ConfigFactory.empty(), () -> IoUtil.delete(directory.toFile(), true));
+    }
+
+    private EmbeddedNode start(final Config application, final Runnable cleanUp) {
+        final ActorSystem<Void> system;
+        try {
+            system = ActorSystem.create(Behaviors.empty(), "totemic", complete(application));
+        } catch (final RuntimeException e) {
+            cleanUp.run();
+            throw e;
+        }
+        Adapter.toClassic(system).registerOnTermination(cleanUp);
+        try {
+            Totemic.get(system).start().toCompletableFuture().get();
+            return new EmbeddedNode(Totemic.get(system));
+        } catch (final InterruptedException | ExecutionException e) {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException("the node has not started", e);
+        }
+    }
+
+    private Config complete(final Config application) {
+        if (!peers.isEmpty()) {
+            set("totemic.node-id", ownId());
+            set(
+                    NODES,
+                    peers.entrySet().stream()
+                            .map(peer -> Map.<String, Object>of("nodeid", peer.getKey(), "ring0_addr", peer.getValue()))
+                            .toList());
+        }
+        final Config config = ConfigFactory.parseMap(values)
+                .withFallback(further)
+                .withFallback(application)
+                .withFallback(reference())
+                .resolve();
+        if (!config.getString("totemic.corosync-conf").isEmpty()) {
+            throw new IllegalStateException(
+                    "totemic.corosync-conf is set, and would replace all that this builder sets");
+        }
+        if (config.hasPath(NODES) != config.getString(DNS).isEmpty()) {
+            throw new IllegalStateException("call either peers(...) or dns(...)");
+        }
+        if (Stream.of("key", "keyfile", "secauth").noneMatch(key -> config.hasPath(TOTEM + key))) {
+            throw new IllegalStateException("call keyFile(...) or key(...), or unencrypted() for a test");
+        }
+        return config;
+    }
+
+    private static Config reference() {
+        final String remedy = "the files reference.conf of Totemic and Pekko are not all there:"
+                + " a shaded jar must append them to each other";
+        try {
+            if (!REFERENCE_KEYS.stream().allMatch(ConfigFactory.defaultReference()::hasPath)) {
+                throw new IllegalStateException(remedy);
+            }
+            return ConfigFactory.defaultReferenceUnresolved();
+        } catch (final ConfigException.UnresolvedSubstitution e) {
+            throw new IllegalStateException(remedy, e);
+        }
+    }
+
+    private int ownId() {
+        final List<Integer> own = peers.keySet().stream()
+                .filter(id -> self == null ? isOfThisHost(peers.get(id)) : self.equals(peers.get(id)))
+                .toList();
+        if (own.size() != 1) {
+            throw new IllegalStateException(own.size() + " of the peers " + peers.values() + " are "
+                    + (self == null ? "on this host" : self) + ": call self(...) with one of them");
+        }
+        return own.get(0);
+    }
+
+    private static boolean isOfThisHost(final String host) {
+        try {
+            for (final InetAddress address : InetAddress.getAllByName(host)) {
+                if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (final IOException unknownYet) {
+            return false;
+        }
+    }
+}

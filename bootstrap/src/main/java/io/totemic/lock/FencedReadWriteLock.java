@@ -1,0 +1,13 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import java.util.concurrent.locks.ReadWriteLock;
+
+/**
+ * The two sides of one lock. A thread with the write lock may take the read lock too; others are then kept out until it
+ * has unlocked both. A thread with only the read lock cannot take the write lock.
+ */
+public record FencedReadWriteLock(FencedLock readLock, FencedLock writeLock) implements ReadWriteLock {}
