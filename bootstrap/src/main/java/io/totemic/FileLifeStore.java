@@ -17,8 +17,6 @@ import org.slf4j.LoggerFactory;
 final class FileLifeStore implements LifeStore {
 
     private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
-    /** What a damaged file may have said of any group: there was a life, on a ring before all others. */
-    private static final Life UNREADABLE = new Life(1, 1);
 
     private final LivesFile file;
     private final Life unlisted;
@@ -37,7 +35,7 @@ final class FileLifeStore implements LifeStore {
         this.blocking = blocking;
         final LivesFile.Found found = file.read();
         lives.putAll(found.lives());
-        unlisted = found.condition() == FileCondition.DAMAGED ? UNREADABLE : Life.NONE;
+        unlisted = found.condition() == FileCondition.DAMAGED ? LivesFile.UNREADABLE : Life.NONE;
         if (found.condition() == FileCondition.DAMAGED) {
             REPLICA.error("{} is damaged: this node assumes that each replicated state has had a life", file);
         }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * The file {@code lives_<node id>}, as text. Numbers are hexadecimal, and names of groups URL-encoded:
@@ -32,9 +33,13 @@ import java.util.TreeMap;
  */
 @InternalApi
 public record LivesFile(StateFiles files, NodeId node) {
+    /** What a damaged file may have said of any group: there was a life, on a ring before all others. */
+    static final LifeStore.Life UNREADABLE = new LifeStore.Life(1, 1);
+
+    private static final Pattern LIFE = Pattern.compile("(?m)^\\w++ \\w++ ((?:[\\w.*+-]|%\\p{XDigit}{2})++)$");
     private static final String TITLE = "totemic lives 1\n";
 
-    /** What was read; no lives unless the file is intact or unchecked. */
+    /** What was read; of a damaged file, the groups whose lines still look right, each {@link #UNREADABLE}. */
     public record Found(FileCondition condition, SortedMap<String, LifeStore.Life> lives) {}
 
     /** The name of the file. */
@@ -44,12 +49,21 @@ public record LivesFile(StateFiles files, NodeId node) {
 
     /** Reads the file. */
     public Found read() {
+        return files.read(name())
+                .map(bytes -> parseOrSalvage(new String(bytes, StandardCharsets.UTF_8)))
+                .orElse(new Found(FileCondition.ABSENT, new TreeMap<>()));
+    }
+
+    private Found parseOrSalvage(final String content) {
         try {
-            return files.read(name())
-                    .map(bytes -> parse(new String(bytes, StandardCharsets.UTF_8)))
-                    .orElse(new Found(FileCondition.ABSENT, new TreeMap<>()));
+            return parse(content);
         } catch (final IllegalArgumentException unreadable) {
-            return new Found(FileCondition.DAMAGED, new TreeMap<>());
+            final TreeMap<String, LifeStore.Life> lives = new TreeMap<>();
+            LIFE.matcher(content)
+                    .results()
+                    .filter(line -> line.start() > 0)
+                    .forEach(line -> lives.put(URLDecoder.decode(line.group(1), StandardCharsets.UTF_8), UNREADABLE));
+            return new Found(FileCondition.DAMAGED, lives);
         }
     }
 

@@ -48,7 +48,7 @@ public final class StateDirectory implements AutoCloseable {
         this.own = own;
         this.lock = lock;
         for (final NodeFolder other : neighbours(config)) {
-            if (Files.exists(other.offer()) && own.stateFiles().isEmpty()) {
+            if (Files.exists(other.offer())) {
                 take(other);
             }
             strays.addAll(other.stateFiles());
@@ -122,13 +122,15 @@ public final class StateDirectory implements AutoCloseable {
         return others;
     }
 
+    /** A state that this node has itself stays where it is. */
     private void take(final NodeFolder other) throws IOException {
-        if (Files.exists(own.replicas())) {
-            Files.move(
-                    own.replicas(),
-                    own.directory().resolve(own.replicas().getFileName() + ".before-" + System.currentTimeMillis()));
+        Files.createDirectories(own.replicas());
+        for (final Path file : other.stateFiles()) {
+            if (Files.notExists(own.replicas().resolve(file.getFileName()))) {
+                Files.move(file, own.replicas().resolve(file.getFileName()));
+            }
         }
-        Files.move(other.replicas(), own.replicas());
+        Files.delete(other.offer());
     }
 
     StoredState stored() {

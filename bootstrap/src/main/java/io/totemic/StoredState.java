@@ -11,6 +11,7 @@ import io.totemic.membership.FileCondition;
 import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.RingIdStore;
 import io.totemic.membership.StateFiles;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -23,6 +24,7 @@ import io.totemic.totem.keys.FileKeyStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -64,7 +66,7 @@ public record StoredState(RingIdStore ringIds, ExpectedVotesStore expectedVotes,
             final Optional<String> foreign = foreignness(roster, config);
             if (foreign.isPresent() && hasDurableState) {
                 throw new IOException(
-                        foreign.get() + ", and so does the durable state beside it. " + remedy(files.pathOf("")));
+                        foreign.get() + ", and so does the durable state beside it. " + remedy(files.pathOf(""), self));
             }
             if (foreign.isPresent()) {
                 final String ending = ".of-" + roster.read().identity().cluster();
@@ -102,7 +104,8 @@ public record StoredState(RingIdStore ringIds, ExpectedVotesStore expectedVotes,
     }
 
     /** What an operator can do about the durable state of another cluster in this directory. */
-    public static String remedy(final String directory) {
+    public static String remedy(final String path, final NodeId node) {
+        final String directory = path + " --node-id " + node;
         return "To start without it, run totemic state set-aside " + directory
                 + "; to use it in this cluster, run totemic state adopt " + directory;
     }
@@ -151,6 +154,14 @@ public record StoredState(RingIdStore ringIds, ExpectedVotesStore expectedVotes,
         final LivesFile.Found lived = lives.read();
         if (lived.condition() == FileCondition.UNCHECKED) {
             lives.write(lived.lives());
+        }
+        final Optional<ClusterId> cluster = lived.lives().values().stream()
+                .max(Comparator.comparingLong(LifeStore.Life::ringSeq))
+                .map(LifeStore.Life::cluster)
+                .filter(ClusterId::isKnown);
+        if (found.record().isEmpty() && ofMarker != FileCondition.INTACT && cluster.isPresent()) {
+            // The node has served in a cluster, so it has lost its roster, and is not new.
+            roster.mark(cluster.get(), 0);
         }
     }
 

@@ -55,6 +55,10 @@ final class FileLifeStoreTest {
 
         assertThat(store().load("orders")).isNotEqualTo(LifeStore.Life.NONE);
         assertThat(store().load("other")).isNotEqualTo(LifeStore.Life.NONE);
+
+        store().store("other", new LifeStore.Life(4, 4), () -> {});
+        waiting.forEach(Runnable::run);
+        assertThat(store().load("orders")).isNotEqualTo(LifeStore.Life.NONE);
     }
 
     private FileLifeStore store() {

@@ -101,6 +101,9 @@ final class LogReplay<S, C> {
                     "{}: read {}: a snapshot of {} bytes, and {} later steps", group, file, snapshotBytes, entries);
             origin = isFirst ? Provenance.Origin.INTACT : Provenance.Origin.REOPENED;
         }
+        if (origin == Provenance.Origin.DAMAGED) {
+            file.keepAs(RecordFile.DAMAGED_ENDING);
+        }
         return new Loaded<>(
                 state,
                 new Recovered(version, origin, version.isKnown() && label.isAdopted() ? 0 : replicas, set),

@@ -73,7 +73,8 @@ final class Reasons {
     private String ofShortage(final Replica core) {
         return core.awaitedOpeners().isEmpty()
                 ? of(core.shortage())
-                : "it is new, and begins when all nodes have opened it: " + has(core.awaitedOpeners()) + " not";
+                : "it is new, and begins when all nodes have opened it: " + has(core.awaitedOpeners())
+                        + " not, or its replica refuses";
     }
 
     private static String ofCatchingUp(final Replica core) {
@@ -109,12 +110,14 @@ final class Reasons {
         return path
                 + " was written under another node id, and is not used. If the other nodes do not have this"
                 + " state, stop this node and run totemic state adopt "
-                + directoryOf(path) + "; to drop it, run totemic state set-aside --node-id "
-                + path.getParent().getFileName().toString().replace("replicas_", "") + " " + directoryOf(path);
+                + directoryOf(path) + "; to drop it, run totemic state set-aside " + directoryOf(path);
     }
 
-    private static Path directoryOf(final Path stateFile) {
-        return stateFile.resolve("../..").normalize();
+    /** The arguments of {@code totemic state} for the node that has this file. */
+    private static String directoryOf(final Path stateFile) {
+        final Path folder = stateFile.resolve("..").normalize();
+        return folder.resolve("..").normalize() + " --node-id "
+                + folder.getFileName().toString().replace("replicas_", "");
     }
 
     /** Why the members do not continue with the state that they have, and what an operator can do. */

@@ -38,6 +38,9 @@ public final class RecordFile {
      */
     public record Found(RecordFile.Condition condition, String detail) {}
 
+    /** With which a file is kept that could not be trusted. */
+    public static final String DAMAGED_ENDING = ".damaged";
+
     /** The file grows by zeros in these steps. A sync within them need not wait for the file system's journal. */
     private static final int GROWTH_BYTES = 64 * 1024;
 
@@ -75,7 +78,7 @@ public final class RecordFile {
         } catch (final IOException e) {
             found = new Found(Condition.DAMAGED, e.toString());
         }
-        keptEnding = found.condition() == Condition.DAMAGED ? ".damaged" : "";
+        keptEnding = found.condition() == Condition.DAMAGED ? DAMAGED_ENDING : "";
         return found;
     }
 
@@ -127,7 +130,11 @@ public final class RecordFile {
             throw e;
         }
         if (!keptEnding.isEmpty() && disk.exists(name)) {
-            disk.rename(name, name + keptEnding);
+            String kept = name + keptEnding;
+            for (int copy = 2; disk.exists(kept); copy++) {
+                kept = name + keptEnding + "-" + copy;
+            }
+            disk.rename(name, kept);
         }
         keptEnding = "";
         disk.rename(next, name);

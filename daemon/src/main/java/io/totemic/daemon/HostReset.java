@@ -102,7 +102,7 @@ record HostReset(Path corosync, NodeFolder own) {
             MAIN.warn(
                     "This host seems to have been reset ({}), but the node keeps its cluster: it has durable state. {}",
                     sign,
-                    StoredState.remedy(own.directory().toString()));
+                    StoredState.remedy(own.directory().toString(), own.node()));
             return;
         }
         final String ending = ".reset-" + System.currentTimeMillis();

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param cluster its identity; {@link ClusterId#NONE} until it has one, and while the members disagree about it
  * @param isSettled whether that identity is final
  * @param number grows with each change of nodes, votes or quorum options
- * @param votes votes of each node; empty without a quorum provider
+ * @param votes votes of each node, 0 for one that is just being added; empty without a quorum provider
  * @param expectedVotes by this roster, or as an operator has set them
  */
 public record AgreedRoster(

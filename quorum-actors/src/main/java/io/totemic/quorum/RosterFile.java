@@ -69,7 +69,7 @@ public record RosterFile(StateFiles files, NodeId node) {
         final Optional<ByteBuffer> marked = marker().read();
         final Optional<byte[]> bytes = files.read(name());
         if (bytes.isEmpty()) {
-            return marked.isEmpty()
+            return marker().condition() == FileCondition.ABSENT
                     ? new Found(FileCondition.ABSENT, Optional.empty(), "", "")
                     : Found.damaged("is missing");
         }
@@ -129,7 +129,12 @@ public record RosterFile(StateFiles files, NodeId node) {
         buffer.putInt(FORMAT_OFFSET, CheckedFile.FORMAT);
         buffer.putInt(CHECKSUM_OFFSET, CheckedFile.checksum(name(), bytes, bytes.length));
         files.write(name(), bytes);
-        marker().write(content -> content.putLong(identity.cluster().bits()).putLong(record.number()));
+        mark(identity.cluster(), record.number());
+    }
+
+    /** Notes that this node has had the roster with this number. */
+    public void mark(final ClusterId cluster, final long number) throws IOException {
+        marker().write(content -> content.putLong(cluster.bits()).putLong(number));
     }
 
     /** The path of the file with the record. */

@@ -95,7 +95,12 @@ final class Agreement {
         if (isComplete()) {
             count(new Reports(List.copyOf(received.values())));
             if (hasRoster()) {
-                isUnrelated = reports.unrelated();
+                // An adopted file may be any copy. It is used only where the cluster has no state of its own.
+                if (reports.any(report -> report.isKnown() && !report.isAdopted())) {
+                    count(reports.disregarding(Report::isAdopted));
+                }
+                final Reports own = reports;
+                isUnrelated = own.unrelated().and(own.all()::contains);
                 count(reports.disregarding(isUnrelated));
                 preferRunning();
             }

@@ -31,6 +31,11 @@ record Report(GroupMember member, Version version, boolean isWitnessed, Provenan
         return isKnown() && provenance.isRestarted();
     }
 
+    /** Whether an operator has adopted its file, which then names no number of replicas. */
+    boolean isAdopted() {
+        return isFromFile() && provenance.replicas() == 0;
+    }
+
     boolean hasOwner() {
         return counting.set().cluster().isKnown();
     }

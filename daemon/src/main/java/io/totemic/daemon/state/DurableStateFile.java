@@ -5,6 +5,7 @@
 package io.totemic.daemon.state;
 
 import io.totemic.protocol.ClusterId;
+import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFile;
@@ -13,29 +14,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The file of a durable state, as far as it can be read without the application's codecs.
  *
  * @param label empty if not even that is readable
+ * @param epoch sequence of the last ring on which the state was in force
  * @param problem what is wrong with the file; empty if nothing is
  */
-record DurableStateFile(Path path, Optional<StateLabel> label, String problem) {
+record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, String problem) {
     /** Reads the whole file, and checks each record. */
     static DurableStateFile read(final Path path) {
         final List<StateLabel> label = new ArrayList<>();
+        final AtomicLong records = new AtomicLong();
+        final AtomicLong epoch = new AtomicLong();
         String problem;
         try {
             final RecordFile.Found found = open(path).readWithFormat((record, format) -> {
                 if (label.isEmpty()) {
                     label.add(StateLabel.decode(record, format));
+                    epoch.set(label.get(0).version().epoch());
+                } else if (records.incrementAndGet() > 1) {
+                    // The snapshot is followed by entries.
+                    LogEntry.decode(record)
+                            .forEach(entry -> epoch.set(entry.version().epoch()));
                 }
             });
             problem = found.condition() == RecordFile.Condition.DAMAGED ? "is damaged: " + found.detail() : "";
         } catch (final IllegalArgumentException | IllegalStateException unknown) {
             problem = "cannot be used: " + unknown.getMessage();
         }
-        return new DurableStateFile(path, label.stream().findFirst(), problem);
+        return new DurableStateFile(path, label.stream().findFirst(), epoch.get(), problem);
     }
 
     private static RecordFile open(final Path path) {

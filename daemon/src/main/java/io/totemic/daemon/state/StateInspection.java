@@ -4,12 +4,14 @@
  */
 package io.totemic.daemon.state;
 
+import io.totemic.LifeStore;
 import io.totemic.LivesFile;
 import io.totemic.StoredState;
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.Identity;
 import io.totemic.replicated.core.ReplicaSet;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads and checks the files of one node id in a state directory, and changes nothing. */
@@ -43,14 +46,14 @@ public final class StateInspection {
                 lives.condition(),
                 String.join(", ", lives.lives().keySet()));
         for (final Path path : folder.stateFiles()) {
-            describe(DurableStateFile.read(path), roster.identity());
+            describe(DurableStateFile.read(path), roster.identity(), lives.lives());
         }
         final Optional<String> foreign = config.flatMap(known -> StoredState.foreignness(file, known));
         if (foreign.isPresent() && folder.stateFiles().isEmpty()) {
             lines.add(foreign.get() + ". The node sets it aside when it starts");
         } else if (foreign.isPresent()) {
             problems.add(
-                    foreign.get() + ". " + StoredState.remedy(folder.directory().toString()));
+                    foreign.get() + ". " + StoredState.remedy(folder.directory().toString(), folder.node()));
         }
     }
 
@@ -99,7 +102,8 @@ public final class StateInspection {
         }
     }
 
-    private void describe(final DurableStateFile file, final Identity identity) throws IOException {
+    private void describe(final DurableStateFile file, final Identity identity, final Map<String, LifeStore.Life> lives)
+            throws IOException {
         row(
                 "state",
                 (file.problem().isEmpty() ? "intact: " : "DAMAGED: ")
@@ -110,9 +114,15 @@ public final class StateInspection {
         final NodeId writer = file.label().flatMap(StateLabel::node).orElse(folder.node());
         if (identity.isSettled() && file.cluster().isForeignTo(identity.cluster())) {
             problems.add(file.path() + " belongs to cluster " + file.cluster() + ", not to " + identity.cluster() + ". "
-                    + StoredState.remedy(folder.directory().toString()));
+                    + StoredState.remedy(folder.directory().toString(), folder.node()));
         } else if (!file.problem().isEmpty()) {
             problems.add(file.path() + " " + file.problem() + ". The state must come from the other nodes");
+        } else if (file.label()
+                .map(label -> lives.get(label.group()))
+                .filter(life -> RingId.isYounger(life.ringSeq(), file.epoch()))
+                .isPresent()) {
+            problems.add(file.path()
+                    + " is older than a state that this node has had. The state must come from the other nodes");
         } else if (!writer.equals(folder.node())) {
             problems.add(file.path() + " is a copy from node " + writer + ". The state must come from the other nodes");
         }

@@ -6,6 +6,8 @@ package io.totemic.daemon.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.LifeStore;
+import io.totemic.LivesFile;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
@@ -14,6 +16,7 @@ import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
+import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,7 @@ import picocli.CommandLine;
 
 final class StateCommandTest {
     private static final NodeId NODE = NodeId.of(1);
+    private static final byte[] ENTRY = new LogEntry.Agreed(new Version(4, 8, 2, 0), 1, new TreeSet<>()).encode();
 
     @TempDir
     private Path directory;
@@ -64,7 +69,7 @@ final class StateCommandTest {
                 StateLabel.of(new Version(4, 4, 1, 0), 1, NODE, ReplicaSet.of(new ClusterId(cluster)), group)
                         .encode(),
                 new byte[] {1}));
-        file.append(new byte[] {2});
+        file.append(ENTRY);
         file.close();
     }
 
@@ -100,7 +105,7 @@ final class StateCommandTest {
 
         final List<byte[]> records = new ArrayList<>();
         fileOf("other").read(records::add);
-        assertThat(records).hasSize(3).endsWith(new byte[] {1}, new byte[] {2});
+        assertThat(records).hasSize(3).endsWith(new byte[] {1}, ENTRY);
         assertThat(run("verify")).contains("not known", "other, adopted").endsWith("status 0");
     }
 
@@ -114,5 +119,15 @@ final class StateCommandTest {
         lock.close();
 
         assertThat(run()).contains("named 'shop'").doesNotContain("adopted");
+    }
+
+    @Test
+    void shouldFindAStateFromAnEarlierRing() throws IOException {
+        final LivesFile lives = new LivesFile(StateFiles.in(directory), NODE);
+        lives.write(new TreeMap<>(Map.of("own", new LifeStore.Life(4, 8))));
+        assertThat(run("verify")).doesNotContain("is older");
+
+        lives.write(new TreeMap<>(Map.of("own", new LifeStore.Life(4, 12))));
+        assertThat(run("verify")).contains("own.state is older");
     }
 }

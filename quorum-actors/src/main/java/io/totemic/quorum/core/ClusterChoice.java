@@ -54,6 +54,11 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
             return members.stream().anyMatch(member -> member.claim().isConfirmed());
         }
 
+        /** Whether it was running before a reload took its quorum. */
+        boolean wasRunning() {
+            return members.stream().anyMatch(member -> member.claim().wasConfirmed());
+        }
+
         boolean hasData() {
             return members.stream().anyMatch(member -> member.claim().hasData());
         }
@@ -158,10 +163,12 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
     /** Nobody else will come. Only an operator can choose between two that have data. */
     private static Optional<Party> amongAll(final List<Party> parties) {
         if (parties.stream().noneMatch(Party::hasData)) {
-            return Optional.of(largest(parties));
+            return only(parties, Party::wasRunning).or(() -> Optional.of(largest(parties)));
         }
         final int most = largest(parties).members.size();
-        return only(parties, party -> party.members.size() == most).or(() -> only(parties, Party::hasData));
+        return only(parties, party -> party.members.size() == most)
+                .or(() -> only(parties, Party::hasData))
+                .or(() -> only(parties, Party::wasRunning));
     }
 
     /**

@@ -72,6 +72,7 @@ public sealed interface QuorumMessage
      * @param lostNumber of a roster that it has lost; otherwise 0
      * @param hasData whether it has replicated data
      * @param isConfirmed whether it has been quorate with its file, and with most nodes, since its start
+     * @param wasConfirmed the same with any file that it has had since
      * @param isDamaged see {@link NodeMemory#isDamaged}; until it has been quorate
      */
     record Claim(
@@ -80,6 +81,7 @@ public sealed interface QuorumMessage
             long lostNumber,
             boolean hasData,
             boolean isConfirmed,
+            boolean wasConfirmed,
             boolean isDamaged)
             implements QuorumMessage {}
 

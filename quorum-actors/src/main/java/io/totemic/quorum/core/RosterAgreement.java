@@ -44,6 +44,7 @@ final class RosterAgreement {
     private RosterRecord record;
     private Roster wanted;
     private boolean isConfirmed;
+    private boolean wasConfirmed;
     private boolean isDamaged;
 
     private long ringSeq;
@@ -89,6 +90,7 @@ final class RosterAgreement {
                     memory.lost().number(),
                     memory.hasReplicatedData().getAsBoolean(),
                     isConfirmed,
+                    wasConfirmed,
                     isDamaged));
         }
         return messages;
@@ -340,6 +342,7 @@ final class RosterAgreement {
                 && wanted.hasMostOfItsNodes(ring())
                 && wanted.equals(wantedBy.get(self))
                 && (vetoes == null || !vetoes.objecting().contains(self));
+        wasConfirmed |= isConfirmed;
         if (vetoes != null) {
             vetoes.onQuorate();
             final Identity identity = nextIdentity(latest.identity());
@@ -442,6 +445,10 @@ final class RosterAgreement {
         final TreeMap<NodeId, Integer> votes = new TreeMap<>(latest.agreed().votes());
         if (current != null) {
             current.explanation().votes().forEach(votes::replace);
+        }
+        if (change != null) {
+            // No state may begin without the nodes that are being added.
+            change.roster().nodes().forEach(node -> votes.putIfAbsent(node, 0));
         }
         return new AgreedRoster(
                 latest.cluster(),

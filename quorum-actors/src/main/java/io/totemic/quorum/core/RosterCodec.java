@@ -33,6 +33,7 @@ final class RosterCodec {
     private static final int DATA = 4;
     private static final int CONFIRMED = 8;
     private static final int DAMAGED = 16;
+    private static final int WAS_CONFIRMED = 32;
 
     private RosterCodec() {}
 
@@ -151,6 +152,7 @@ final class RosterCodec {
                 | (identity.isRenamed() ? RENAMED : 0)
                 | (claim.hasData() ? DATA : 0)
                 | (claim.isConfirmed() ? CONFIRMED : 0)
+                | (claim.wasConfirmed() ? WAS_CONFIRMED : 0)
                 | (claim.isDamaged() ? DAMAGED : 0));
     }
 
@@ -166,6 +168,7 @@ final class RosterCodec {
                 lostNumber,
                 (bits & DATA) != 0,
                 (bits & CONFIRMED) != 0,
+                (bits & WAS_CONFIRMED) != 0,
                 (bits & DAMAGED) != 0);
     }
 }

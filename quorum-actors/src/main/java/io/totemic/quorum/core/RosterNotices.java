@@ -18,7 +18,8 @@ final class RosterNotices {
                 + (now.verdict().isQuorate()
                         ? "all members have the same file: copy it to all, and run corosync-cfgtool -R"
                         : "a quorate ring changes it. " + force(now)
-                                + ". If this node is to begin a new cluster, stop it and run totemic state set-aside");
+                                + ". If this node is to begin a new cluster, stop it and run totemic state set-aside,"
+                                + " or totemic state adopt to keep its durable state");
     }
 
     static String openChange(final Roster agreed, final Roster promised, final QuorumExplanation now) {
@@ -35,7 +36,9 @@ final class RosterNotices {
                         + force(veto.count().explanation());
             case DAMAGE ->
                 "The stored roster or expected votes of " + nodes
-                        + " are lost, so only the votes of the others count: start more nodes. " + force(byAgreed);
+                        + " are lost, so only the votes of the others count: start all nodes. If none has a"
+                        + " roster, go on as follows. "
+                        + force(byAgreed);
             case RIVAL -> "The roster of one of these clusters gives no quorum";
         };
     }

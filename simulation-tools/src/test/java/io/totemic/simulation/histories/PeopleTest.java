@@ -13,21 +13,29 @@ import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
+import io.totemic.replicated.core.StateLabel;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.storage.FileDisk;
+import io.totemic.storage.RecordFile;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reused hosts, wrong volumes, damaged files and changing nodes, step by step. {@link Tenants} check throughout. */
 final class PeopleTest {
@@ -232,5 +240,39 @@ final class PeopleTest {
 
         serve(1, 2);
         assertThat(identityOf(2)).isEqualTo(identity);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldNotCountAnAdoptedCopyBesideItsOwnState(final SimulatedCluster simulated, @TempDir final Path folder)
+            throws IOException {
+        begin(simulated, 1, 1, 1);
+        cluster.kill(3);
+        serve(1, 2);
+        final SortedMap<String, byte[]> clone = cluster.kill(1, 2).host(3).copyDirectory();
+        clone.keySet().removeIf(name -> !name.endsWith(".state"));
+        final Path copy = Files.write(folder.resolve("copy"), clone.get(clone.firstKey()));
+        final RecordFile file = new RecordFile(new FileDisk(folder, Runnable::run), "copy");
+        final List<byte[]> records = new ArrayList<>();
+        file.read(records::add);
+        records.set(0, StateLabel.decode(records.get(0), 2).adopted().encode());
+        file.replace(records);
+        file.close();
+        clone.put(clone.firstKey(), Files.readAllBytes(copy));
+        cluster.host(2).putDirectory(clone);
+
+        cluster.start(2, 3);
+        assertThat(complaintsOf(3)).contains("node 1 has no replica here");
+        serve(1, 2, 3);
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldKnowItsClusterByItsLives(final SimulatedCluster simulated) {
+        begin(simulated, 1);
+        change(1, directory -> directory.keySet().removeAll(Set.of("roster_1", "cluster_1")));
+        cluster.start(1);
+        assertThat(complaintsOf(1)).contains("are lost");
+
+        cluster.await(cluster.totemic(1).quorum().setExpectedVotes(1), LIMIT);
+        serve(1);
     }
 }
