@@ -4,7 +4,6 @@
  */
 package io.totemic;
 
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
@@ -56,6 +55,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     private static final byte CBOR = 1;
     private static final byte SERIALIZED = 2;
+    private static final byte[] EMPTY_OBJECT = {CBOR, (byte) 0xA0};
     private static final String BINDING = "jackson-cbor";
 
     private static final String REMEDY = ". Declare the exact type, with its type arguments (PayloadType); make a"
@@ -115,13 +115,22 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
         try {
             final byte[] former = encodeCbor(mappers.plain().writerFor(type), key);
-            // Of a sealed type, only what the type itself declares was written: as a rule the same for all keys.
-            final boolean isAmbiguous = type.isAbstract()
-                    && type.getRawClass().isSealed()
-                    && !type.getRawClass().isAnnotationPresent(JsonTypeInfo.class);
-            return isAmbiguous || Arrays.equals(former, bytes) ? Optional.empty() : Optional.of(former);
+            // Of a sealed type, only what the type itself declares was written. If that is nothing, all keys were one.
+            final boolean isAmbiguous = type.isAbstract() && Arrays.equals(former, EMPTY_OBJECT);
+            return isAmbiguous || Arrays.equals(former, bytes) || isCanonical(former)
+                    ? Optional.empty()
+                    : Optional.of(former);
         } catch (final UnsendableMessageException neverStored) {
             return Optional.empty();
+        }
+    }
+
+    /** Whether these are the bytes of some key, which is then another one. */
+    private boolean isCanonical(final byte[] bytes) {
+        try {
+            return Arrays.equals(bytes, write(mappers.keys().writerFor(type), decode(bytes)));
+        } catch (final RuntimeException noKey) {
+            return false;
         }
     }
 
@@ -163,7 +172,11 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
         Optional<String> difference;
         try {
-            difference = Likeness.difference(message, decode(payload));
+            final T read = decode(payload);
+            // What a serializer of the application makes of the fields is its own affair.
+            difference = payload[0] == SERIALIZED && message.equals(read)
+                    ? Optional.empty()
+                    : Likeness.difference(message, read);
         } catch (final UnreadableMessageException e) {
             difference = e.getMessage().lines().findFirst();
         }

@@ -32,6 +32,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
 import java.util.EnumSet;
@@ -42,13 +43,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +84,42 @@ final class EverydayTypesTest {
     record Flagged(boolean isPaid, String note) {
         public boolean isNoted() {
             return note != null;
+        }
+    }
+
+    record Shadowed(Integer paid, String name) {
+        public boolean isPaid() {
+            return paid > 0;
+        }
+
+        public String getName() {
+            return "Dr " + name;
+        }
+    }
+
+    sealed interface Named {
+        String getName();
+    }
+
+    record Person(String name) implements Named {
+        @Override
+        public String getName() {
+            return name;
+        }
+    }
+
+    /** Equal whatever it contains, like an entity that is compared by its id. */
+    static final class Entity {
+        final Money price = new Tip();
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof Entity;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
         }
     }
 
@@ -231,6 +271,8 @@ final class EverydayTypesTest {
                 kind(
                         new PayloadType<Map<LocalDate, List<Long>>>() {},
                         random -> Map.of(time(random).toLocalDate(), List.of(1L))),
+                kind(PayloadType.of(Shadowed.class), random -> new Shadowed(random.nextInt(), "a")),
+                kind(new PayloadType<Map<ZonedDateTime, Long>>() {}, random -> Map.of(time(random), 1L)),
                 kind(PayloadType.of(Money.class), random -> new Money(random.nextInt(9), "EUR")),
                 kind(PayloadType.of(Place.class), random -> new Place(random.nextLong(), random.nextLong())));
     }
@@ -262,6 +304,7 @@ final class EverydayTypesTest {
         return random.nextBoolean() ? new TreeMap<>(map) : new TreeMap<>(map).descendingMap();
     }
 
+    @Tag("full")
     @Test
     void shouldComeBackEqualAfterARestart() throws Exception {
         final List<Kind<?>> kinds = kinds();
@@ -284,6 +327,12 @@ final class EverydayTypesTest {
                     node, new PayloadType<Box<Object>>() {}, new Box<>(1L), "Long comes back as java.lang.Integer");
             assertRefused(node, new PayloadType<Supplier<String>>() {}, () -> "", "sealed interface");
             assertRefused(node, new PayloadType<Map<Order, Long>>() {}, Map.of(new Order(1), 1L), "Key deserializer");
+            assertRefused(node, PayloadType.of(Entity.class), new Entity(), "in price, ");
+            assertRefused(
+                    node,
+                    new PayloadType<SortedSet<Long>>() {},
+                    new TreeSet<>(Comparator.reverseOrder()),
+                    "comparator");
             assertRefused(node, PayloadType.of(String.class), "\uD800", "surrogate");
         }
     }
@@ -319,6 +368,11 @@ final class EverydayTypesTest {
     void shouldKeepTheBytesOfKeys() throws Exception {
         try (LoneNode node = new LoneNode(directory)) {
             final Totemic totemic = node.totemic();
+            final var named = (SerializedPayloads<Named>) totemic.codecOf(Named.class);
+            assertThat(named.formerKey(new Person("a"), named.encodeKey(new Person("a"))))
+                    .isPresent();
+            final var ids = (SerializedPayloads<Id>) totemic.codecOf(Id.class);
+            assertThat(ids.formerKey(new Order(1), ids.encodeKey(new Order(1)))).isEmpty();
             assertThat(totemic.codecOf(Flagged.class).encode(new Flagged(true, "a")))
                     .isEqualTo(totemic.codecOf(Unflagged.class).encode(new Unflagged(true, "a")));
             assertThat(totemic.codecOf(Id.class).encode(new Order(1)))

@@ -7,7 +7,10 @@ package io.totemic.calls;
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -22,14 +25,55 @@ import java.util.function.Function;
 public final class Grant<T> extends Reply<T> {
     private final Consumer<Object> onDropped;
 
+    /** Shared by all stages of a request: whether one has several uses, so that another may have the answer. */
+    private final AtomicBoolean isBranched;
+
+    private final AtomicInteger uses = new AtomicInteger();
+
     /** With what receives the result of a stage that the caller has given up. */
     public Grant(final Consumer<Object> onDropped) {
+        this(onDropped, new AtomicBoolean());
+    }
+
+    private Grant(final Consumer<Object> onDropped, final AtomicBoolean isBranched) {
         this.onDropped = onDropped;
+        this.isBranched = isBranched;
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return adopt(new Grant<>(onDropped));
+        use();
+        return adopt(new Grant<>(onDropped, isBranched));
+    }
+
+    private void use() {
+        if (uses.incrementAndGet() > 1) {
+            isBranched.set(true);
+        }
+    }
+
+    @Override
+    void discountTimer() {
+        uses.decrementAndGet();
+        super.discountTimer();
+    }
+
+    @Override
+    public T join() {
+        use();
+        return super.join();
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+        use();
+        return super.get();
+    }
+
+    /** Giving up a stage of two requests withdraws neither: its function must run for the one that was granted. */
+    private static <U> CompletableFuture<U> keptCopyOf(final CompletableFuture<U> stage) {
+        ((Grant<U>) stage).onAbandoned(() -> {});
+        return copyOf(stage);
     }
 
     private static <U> CompletableFuture<U> copyOf(final CompletableFuture<U> stage) {
@@ -37,11 +81,11 @@ public final class Grant<T> extends Reply<T> {
     }
 
     private CompletableFuture<T> relay() {
-        final Grant<T> copy = new Grant<>(onDropped);
+        final Grant<T> copy = new Grant<>(onDropped, isBranched);
         final Reply<T> link = (Reply<T>) super.whenComplete((value, failure) -> {
             if (failure != null) {
                 copy.fail(failure);
-            } else if (!copy.deliver(value)) {
+            } else if (!copy.deliver(value) && !isBranched.get()) {
                 onDropped.accept(value);
             }
         });
@@ -141,5 +185,60 @@ public final class Grant<T> extends Reply<T> {
     public CompletableFuture<T> exceptionallyAsync(
             final Function<Throwable, ? extends T> step, final Executor executor) {
         return copyOf(super.exceptionallyAsync(step, executor));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRun(final Runnable step) {
+        return copyOf(super.thenRun(step));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRunAsync(final Runnable step) {
+        return copyOf(super.thenRunAsync(step));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRunAsync(final Runnable step, final Executor executor) {
+        return copyOf(super.thenRunAsync(step, executor));
+    }
+
+    @Override
+    public <U, V> CompletableFuture<V> thenCombine(
+            final CompletionStage<? extends U> other, final BiFunction<? super T, ? super U, ? extends V> step) {
+        return keptCopyOf(super.thenCombine(other, step));
+    }
+
+    @Override
+    public <U, V> CompletableFuture<V> thenCombineAsync(
+            final CompletionStage<? extends U> other, final BiFunction<? super T, ? super U, ? extends V> step) {
+        return keptCopyOf(super.thenCombineAsync(other, step));
+    }
+
+    @Override
+    public <U, V> CompletableFuture<V> thenCombineAsync(
+            final CompletionStage<? extends U> other,
+            final BiFunction<? super T, ? super U, ? extends V> step,
+            final Executor executor) {
+        return keptCopyOf(super.thenCombineAsync(other, step, executor));
+    }
+
+    @Override
+    public <U> CompletableFuture<Void> thenAcceptBoth(
+            final CompletionStage<? extends U> other, final BiConsumer<? super T, ? super U> step) {
+        return keptCopyOf(super.thenAcceptBoth(other, step));
+    }
+
+    @Override
+    public <U> CompletableFuture<Void> thenAcceptBothAsync(
+            final CompletionStage<? extends U> other, final BiConsumer<? super T, ? super U> step) {
+        return keptCopyOf(super.thenAcceptBothAsync(other, step));
+    }
+
+    @Override
+    public <U> CompletableFuture<Void> thenAcceptBothAsync(
+            final CompletionStage<? extends U> other,
+            final BiConsumer<? super T, ? super U> step,
+            final Executor executor) {
+        return keptCopyOf(super.thenAcceptBothAsync(other, step, executor));
     }
 }

@@ -122,7 +122,7 @@ public final class PendingCalls {
     public <M> void connect(final ActorRef<M> actor, final M first, final String ifStopped) {
         try {
             // Despite its name this stops nothing: it is how Pekko lets code that is no actor watch one.
-            Patterns.gracefulStop(Adapter.toClassic(actor), FiniteDuration.create(10, TimeUnit.MINUTES), first)
+            Patterns.gracefulStop(Adapter.toClassic(actor), FiniteDuration.create(1, TimeUnit.MINUTES), first)
                     .foreach(
                             isStopped -> {
                                 stop(ifStopped);

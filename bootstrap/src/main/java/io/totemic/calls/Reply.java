@@ -92,17 +92,20 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
         }
     }
 
-    // CompletableFuture cancels its timer by a dependent stage, which must not count as interest in the answer.
+    /** CompletableFuture cancels its timer by a dependent stage, which is no interest in the answer. */
+    void discountTimer() {
+        dependants.decrementAndGet();
+    }
 
     @Override
     public CompletableFuture<T> orTimeout(final long timeout, final TimeUnit unit) {
-        dependants.decrementAndGet();
+        discountTimer();
         return super.orTimeout(timeout, unit);
     }
 
     @Override
     public CompletableFuture<T> completeOnTimeout(final T value, final long timeout, final TimeUnit unit) {
-        dependants.decrementAndGet();
+        discountTimer();
         return super.completeOnTimeout(value, timeout, unit);
     }
 }

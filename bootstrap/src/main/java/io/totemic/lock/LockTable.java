@@ -119,7 +119,7 @@ public final class LockTable {
 
     record Leaving() implements Command {}
 
-    record Close() implements Command {}
+    record Close(PendingCalls calls) implements Command {}
 
     record CloseDue() implements Command {}
 

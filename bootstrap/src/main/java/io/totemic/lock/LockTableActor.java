@@ -53,6 +53,7 @@ import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -103,6 +104,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     /** Weak, because a program may wrap the table anew for each call. A pending call keeps its own alive. */
     private final Set<PendingCalls> handles = Collections.newSetFromMap(new WeakHashMap<>());
 
+    /** Those that wait for the end, and so must stay. */
+    private final Set<PendingCalls> closers = new HashSet<>();
+
     private final AtomicBoolean isMember = new AtomicBoolean(true);
     private final TableRequests requests = new TableRequests();
     private final Effects<TableEffect> effects = new Effects<>();
@@ -111,7 +115,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final RingWatch<Command> watch;
     private View<TableState> view;
     private Caller.Tenure tenure;
-    private boolean isClosing;
+
     private boolean isHandingOver;
 
     /** Why nothing is granted any more; empty if that is not so. */
@@ -235,7 +239,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             onLifeCycle(message);
         }
         applyEffects();
-        if (isClosing && holders.isVacated()) {
+        if (!closers.isEmpty() && holders.isVacated()) {
             handOver();
         }
         return this;
@@ -249,8 +253,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             vacate(NodeUsers.ENDED);
         } else if (message instanceof Receipt receipt) {
             holders.onReceipt(receipt.receipt());
-        } else if (message instanceof Close && !isClosing) {
-            isClosing = true;
+        } else if (message instanceof Close close && closers.add(close.calls()) && closers.size() == 1) {
             vacate(Locks.CLOSED);
             timers.startSingleTimer(
                     new CloseDue(), NodeUsers.waitedFor(getContext().getSystem()));

@@ -248,7 +248,7 @@ public final class Locks implements AutoCloseable {
     public void close() {
         calls.refuse(CLOSED);
         onClose.run();
-        table.tell(new Close());
+        table.tell(new Close(calls));
     }
 
     /**

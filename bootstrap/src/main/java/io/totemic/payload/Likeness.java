@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 
 /**
  * Compares a value with what comes back from its bytes. {@code equals} alone would not do: arrays and many classes have
@@ -43,6 +46,9 @@ public final class Likeness {
 
     /** The objects that are being compared, since they may refer to each other. */
     private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
+    /** Within an object that says it is equal, caches may differ, but not the class of anything. */
+    private boolean isWithinEqual;
 
     private Likeness() {}
 
@@ -81,6 +87,14 @@ public final class Likeness {
         if (written instanceof Optional<?> one && read instanceof Optional<?> other) {
             return compare(one.orElse(null), other.orElse(null));
         }
+        if ((written instanceof SortedSet<?> set
+                        && read instanceof SortedSet<?> readSet
+                        && isLost(set.comparator(), readSet.comparator()))
+                || (written instanceof SortedMap<?, ?> map
+                        && read instanceof SortedMap<?, ?> readMap
+                        && isLost(map.comparator(), readMap.comparator()))) {
+            return nameOf(written) + " comes back without its comparator";
+        }
         if (written instanceof Map<?, ?> one && read instanceof Map<?, ?> other) {
             return compareMaps(one, other);
         }
@@ -106,7 +120,11 @@ public final class Likeness {
         if (!isSameClass) {
             return unless(!read.getClass().isAssignableFrom(type) && written.equals(read), written, read);
         }
-        return !type.isRecord() && written.equals(read) ? null : compareFields(written, read);
+        final boolean wasWithinEqual = isWithinEqual;
+        isWithinEqual |= !type.isRecord() && written.equals(read);
+        final String difference = compareFields(written, read);
+        isWithinEqual = wasWithinEqual;
+        return difference;
     }
 
     private String compareFields(final Object written, final Object read) {
@@ -129,7 +147,7 @@ public final class Likeness {
     }
 
     private String compareInOrder(final Collection<?> written, final Collection<?> read) {
-        String difference = unless(written.size() == read.size(), written, read);
+        String difference = written.size() == read.size() ? null : "a collection comes back with another size";
         final Iterator<?> other = read.iterator();
         for (final Iterator<?> one = written.iterator(); difference == null && one.hasNext(); ) {
             difference = compare(one.next(), other.next());
@@ -140,7 +158,7 @@ public final class Likeness {
     private String compareSets(final Set<?> written, final Set<?> read) {
         final Map<Object, Object> equal = new HashMap<>();
         read.forEach(element -> equal.put(element, element));
-        String difference = unless(written.size() == read.size(), written, read);
+        String difference = written.size() == read.size() ? null : "a collection comes back with another size";
         for (final Iterator<?> each = written.iterator(); difference == null && each.hasNext(); ) {
             final Object element = each.next();
             difference = compare(element, equal.containsKey(element) ? equal.get(element) : nearest(element, read));
@@ -169,8 +187,10 @@ public final class Likeness {
         return candidates.iterator().next();
     }
 
-    private static String unless(final boolean isAlike, final Object written, final Object read) {
-        return isAlike
+    private String unless(final boolean isAlike, final Object written, final Object read) {
+        final boolean isTolerated = isWithinEqual
+                && (written == null || read == null || written.getClass().equals(read.getClass()));
+        return isAlike || isTolerated
                 ? null
                 : nameOf(written) + " comes back "
                         + (nameOf(written).equals(nameOf(read)) ? "changed" : "as " + nameOf(read));
@@ -178,5 +198,9 @@ public final class Likeness {
 
     private static String nameOf(final Object value) {
         return value == null ? "null" : value.getClass().getTypeName();
+    }
+
+    private static boolean isLost(final Comparator<?> written, final Comparator<?> read) {
+        return read == null && written != null && !written.equals(Comparator.naturalOrder());
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.payload;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -14,7 +15,10 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -42,7 +46,9 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
         final ObjectMapper values = plain.copy()
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .setDefaultTyping(SealedTypes.beside(plain))
-                .registerModule(new Faithful().addSerializer(ZonedDateTime.class, new WithZone()));
+                .registerModule(new Faithful()
+                        .addSerializer(ZonedDateTime.class, new WithZone())
+                        .addKeySerializer(ZonedDateTime.class, new ZonedKey()));
         final ObjectMapper keys = values.copy();
         keys.registerModule(new SimpleModule("totemic-keys").setSerializerModifier(new SortedContainers(keys)));
         return new Mappers(plain, values, keys);
@@ -56,6 +62,7 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
             super.setupModule(context);
             context.addBeanSerializerModifier(new StateOnly());
             context.addValueInstantiators(new BlankInstances());
+            context.appendAnnotationIntrospector(new ComponentsOnly());
         }
     }
 
@@ -92,7 +99,34 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
         @Override
         public void serialize(final ZonedDateTime time, final JsonGenerator out, final SerializerProvider provider)
                 throws IOException {
-            out.writeString(DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time) + "[" + time.getZone() + "]");
+            out.writeString(textOf(time));
         }
+    }
+
+    private static final class ZonedKey extends JsonSerializer<ZonedDateTime> {
+        @Override
+        public void serialize(final ZonedDateTime time, final JsonGenerator out, final SerializerProvider provider)
+                throws IOException {
+            out.writeFieldName(textOf(time));
+        }
+    }
+
+    /** Otherwise {@code isPaid()} would stand in for the component {@code paid}. */
+    private static final class ComponentsOnly extends NopAnnotationIntrospector {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public VisibilityChecker<?> findAutoDetectVisibility(
+                final AnnotatedClass type, final VisibilityChecker<?> usual) {
+            return type.getRawType().isRecord()
+                    ? usual.withGetterVisibility(Visibility.NONE)
+                            .withIsGetterVisibility(Visibility.NONE)
+                            .withFieldVisibility(Visibility.ANY)
+                    : usual;
+        }
+    }
+
+    private static String textOf(final ZonedDateTime time) {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time) + "[" + time.getZone() + "]";
     }
 }

@@ -37,4 +37,25 @@ final class GrantTest {
         queued.forEach(Runnable::run);
         assertThat(dropped).containsExactly("lock");
     }
+
+    @Test
+    void shouldNotTakeTheAnswerFromAnotherStage() {
+        final CompletableFuture<Integer> used = grant.thenApply(String::length);
+        grant.whenComplete((value, failure) -> {}).cancel(true);
+        grant.deliver("lock");
+        assertThat(used).isCompletedWithValue(4);
+        assertThat(dropped).isEmpty();
+    }
+
+    @Test
+    void shouldRunTheFunctionsOfTwoRequestsAfterATimeout() {
+        final List<String> steps = new ArrayList<>();
+        final Grant<String> other = new Grant<>(value -> {});
+        other.deliver("b");
+        grant.thenAcceptBoth(other, (one, two) -> steps.add(one + two))
+                .thenRun(() -> steps.add("released"))
+                .cancel(true);
+        grant.deliver("a");
+        assertThat(steps).containsExactly("ab", "released");
+    }
 }

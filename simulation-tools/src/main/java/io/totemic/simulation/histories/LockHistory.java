@@ -274,7 +274,8 @@ final class LockHistory implements History {
 
     void lost(final Client client, final String key) {
         final RingId since = log.grantedOn(client);
-        if (since != null && rings.hasStayed(client.node(), since)) {
+        // A node that is leaving counts as down, and tells its holders so.
+        if (since != null && cluster.view(client.node().value()).isUp() && rings.hasStayed(client.node(), since)) {
             mistakes.add("Kept: " + client + " loses " + key + " at " + cluster.now() + ", but was never away");
         }
         ended(client, key);

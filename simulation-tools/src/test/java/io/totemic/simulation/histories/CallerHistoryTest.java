@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.kit.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 final class CallerHistoryTest {
     @Test
     void shouldStayRightUnderCarelessCallers() {
