@@ -36,6 +36,17 @@ final class ChildJvm implements AutoCloseable {
     /** Starts {@code main} with {@code classPath} before that of the tests. */
     static ChildJvm start(final Path directory, final String classPath, final String main, final String... arguments)
             throws IOException {
+        return start(directory, List.of(), classPath, main, arguments);
+    }
+
+    /** The same with further flags for the JVM. */
+    static ChildJvm start(
+            final Path directory,
+            final List<String> flags,
+            final String classPath,
+            final String main,
+            final String... arguments)
+            throws IOException {
         final List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -45,6 +56,7 @@ final class ChildJvm implements AutoCloseable {
                 "-cp",
                 classPath + ":" + CLASS_PATH,
                 main));
+        command.addAll(1, flags);
         command.addAll(List.of(arguments));
         final Path output = Files.createTempFile(directory, main, ".out");
         return new ChildJvm(

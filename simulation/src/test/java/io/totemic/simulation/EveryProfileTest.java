@@ -1,0 +1,39 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.simulation.schedule.FaultProfile;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Some seeds of each fault profile, so that none can break unnoticed. */
+@Tag("full")
+final class EveryProfileTest {
+    private static final int SEEDS = 3;
+    private static final int NODES = 4;
+    private static final long DURATION_NS = 15_000_000_000L;
+
+    static Stream<String> profiles() {
+        return FaultProfile.ALL.stream().map(FaultProfile::name);
+    }
+
+    @ParameterizedTest
+    @MethodSource("profiles")
+    void shouldViolateNothing(final String profile) {
+        try (Simulation simulation = new Simulation()) {
+            for (int seed = 1; seed <= SEEDS; seed++) {
+                final SimulationResult result =
+                        simulation.run(FaultProfile.named(profile).scenario(seed, NODES, DURATION_NS));
+
+                assertThat(result.violations()).as("seed %d", seed).isEmpty();
+                assertThat(result.rings()).isPositive();
+            }
+        }
+    }
+}
