@@ -15,6 +15,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class WillKeeperTest {
         // As on a node that starts alone.
         keeper.start(WillKeeper.SHELLS);
         keeper.change(Map.of(NodeId.of(1), peer.getLocalAddress(), NodeId.of(2), peer.getLocalAddress()));
-        assumeThat(kept.remove()).as("there is a bash here").isTrue();
+        assumeThat(Path.of("/bin/bash")).exists();
+        assertThat(kept.remove()).isTrue();
         return keeper;
     }
 

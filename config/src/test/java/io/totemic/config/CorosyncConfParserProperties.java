@@ -15,12 +15,12 @@ import net.jqwik.api.Provide;
 
 final class CorosyncConfParserProperties {
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void shouldNeverThrowOnAnyText(@ForAll final String text) {
         checkMessages(CorosyncConfParser.parse("f", text));
     }
 
-    @Property(tries = 2000)
+    @Property(tries = 2000, seed = "1")
     void shouldNeverThrowOnLinesThatLookLikeConfiguration(@ForAll("lines") final List<String> lines) {
         checkMessages(CorosyncConfParser.parse("f", String.join("\n", lines)));
         checkMessages(CorosyncConfParser.parse("f", Texts.cluster(2, lines.toArray(String[]::new))));

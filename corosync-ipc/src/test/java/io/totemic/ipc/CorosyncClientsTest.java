@@ -46,8 +46,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A single node, and clients that communicate with it like C programs: through sockets and shared memory. */
@@ -68,7 +70,11 @@ class CorosyncClientsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        Assumptions.assumeTrue(Host.missing().isEmpty());
+        Assumptions.assumeTrue(
+                OS.LINUX.isCurrentOs()
+                        && Files.readString(Path.of("/proc/self/maps")).matches("(?s).*/libc[.-].*"),
+                "needs Linux with glibc");
+        assertThat(Host.missing()).isEmpty();
         text = """
                 totem {
                     version: 2
@@ -393,6 +399,7 @@ class CorosyncClientsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldWaitForAStalledClientUnlessItHoldsItsGroupBack() throws Exception {
         try (LocalClient patient = connect("cpg");
                 LocalClient blocking = connect("cpg")) {

@@ -65,7 +65,10 @@ class CorosyncToolsTest {
         Assumptions.assumeTrue(isPossible());
         final Process holder = start(List.of("unshare", "-n", "sleep", "600"));
         namespace = holder.pid();
-        TimeUnit.MILLISECONDS.sleep(200);
+        final Path outside = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
+        while (Files.readSymbolicLink(Path.of("/proc/" + namespace + "/ns/net")).equals(outside)) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
         assertThat(run("ip", "link", "set", "lo", "up")).isEqualTo("exit 0\n");
         compareCalls();
         final List<Process> nodes = new ArrayList<>();

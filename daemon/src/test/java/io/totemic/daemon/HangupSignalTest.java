@@ -16,9 +16,10 @@ class HangupSignalTest {
     @Test
     void shouldRunWhatWasAskedForAndLetTheProcessLive() throws Exception {
         final CountDownLatch twice = new CountDownLatch(2);
-        assumeThat(HangupSignal.watch(twice::countDown))
+        assumeThat(new ProcessBuilder("sh", "-c", "kill -HUP $$").start().waitFor())
                 .as("this JVM was not started with the signal ignored, as by nohup")
-                .isTrue();
+                .isNotZero();
+        assertThat(HangupSignal.watch(twice::countDown)).isTrue();
         for (long before = twice.getCount(); before > 0; before--) {
             final long expected = before - 1;
             final Process kill = new ProcessBuilder(

@@ -38,7 +38,7 @@ class NodeSetProperties {
         return node().list().ofMaxSize(8);
     }
 
-    @Property
+    @Property(seed = "1")
     void shouldHoldEachNodeOnceInUnsignedOrder(@ForAll("nodes") final List<NodeId> nodes) {
         final NodeSet set = NodeSet.copyOf(nodes);
         final NavigableSet<NodeId> model = model(nodes);
@@ -58,7 +58,7 @@ class NodeSetProperties {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void shouldUniteSubtractAndIntersect(
             @ForAll("nodes") final List<NodeId> left, @ForAll("nodes") final List<NodeId> right) {
         final NodeSet a = NodeSet.copyOf(left);
@@ -80,7 +80,7 @@ class NodeSetProperties {
         }
     }
 
-    @Property
+    @Property(seed = "1")
     void shouldAddAndRemoveOneNode(@ForAll("nodes") final List<NodeId> nodes, @ForAll("node") final NodeId node) {
         final NodeSet set = NodeSet.copyOf(nodes);
         final NavigableSet<NodeId> with = model(nodes);
@@ -93,7 +93,7 @@ class NodeSetProperties {
         assertThat(set.contains(node)).isEqualTo(nodes.contains(node));
     }
 
-    @Property
+    @Property(seed = "1")
     void shouldPassTheTokenInAscendingOrderAndRound(@ForAll("nodes") final List<NodeId> nodes) {
         final NodeSet set = NodeSet.copyOf(nodes);
         for (final NodeId node : set) {

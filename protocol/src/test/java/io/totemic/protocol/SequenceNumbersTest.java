@@ -44,7 +44,7 @@ class SequenceNumbersTest {
         assertThat(SequenceNumbers.earlier(7, 7)).isEqualTo(7);
     }
 
-    @Property
+    @Property(seed = "1")
     void shouldAgreeWithTheDistanceInTheWindow(@ForAll final int from, @ForAll @IntRange(min = 1) final int distance) {
         final int to = from + distance;
 

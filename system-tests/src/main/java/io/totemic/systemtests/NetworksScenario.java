@@ -203,6 +203,6 @@ final class NetworksScenario extends Scenario {
         for (final NodeProcess process : ring.processes()) {
             process.await("ONE", count - 1);
         }
-        report().claim(true, "ring %s: a message of each of %d nodes reached all of them", ringId, count);
+        report().say("ring %s: a message of each of %d nodes reached all of them", ringId, count);
     }
 }

@@ -148,7 +148,7 @@ final class RollingScenario extends Scenario {
         for (final NodeProcess process : ring.processes()) {
             process.await("CLIENTS-ENDED", 0, SERVED_LIMIT_S);
         }
-        report().claim(true, "all clients were answered again after %.2f s", seconds(System.nanoTime() - askedNs));
+        report().say("all clients were answered again after %.2f s", seconds(System.nanoTime() - askedNs));
         final TreeSet<Long> counters = new TreeSet<>();
         for (final NodeProcess process : ring.processes()) {
             counters.add(count(process));

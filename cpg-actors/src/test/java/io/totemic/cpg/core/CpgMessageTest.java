@@ -54,7 +54,7 @@ class CpgMessageTest {
         assertThat(CpgMessage.decode(new byte[] {-1, 0, 0, 0, 0})).isNull();
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void shouldReadTheJoinListThatItWrote(
             @ForAll @Size(max = 40)
                     final Map<Integer, @StringLength(min = 1, max = 42) @CharRange(from = ' ', to = '\u07ff') String>
@@ -122,7 +122,7 @@ class CpgMessageTest {
         }
     }
 
-    @Property(tries = 1_000)
+    @Property(tries = 1_000, seed = "1")
     void shouldNeverThrowForWhateverItReads(@ForAll @Size(max = 60) final byte[] bytes) {
         CpgMessage.readJoinList(bytes);
         final CpgMessage message = CpgMessage.decode(bytes);

@@ -135,7 +135,7 @@ class GroupDirectoryTest {
     }
 
     /** V1: the members are the previous ones without those that left and with those that joined; none joins twice. */
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void shouldKeepTheAlgebraOfViews(@ForAll("steps") final List<Step> steps) {
         final GroupDirectory tested = new GroupDirectory();
         final Map<String, TreeSet<GroupMember>> views = new HashMap<>();

@@ -82,7 +82,10 @@ final class ArchitectureRules {
     }
 
     static Iterable<String> modules() {
-        return ARROWS.keySet();
+        // The topmost may use all others.
+        return ARROWS.keySet().stream()
+                .filter(module -> ARROWS.get(module).size() < ARROWS.size() - 1)
+                .toList();
     }
 
     /** A module uses only the modules in its row. */
@@ -93,9 +96,7 @@ final class ArchitectureRules {
                 forbidden.add(packageOf(other));
             }
         }
-        if (forbidden.isEmpty()) {
-            return classes().should().bePublic().orShould().notBePublic().allowEmptyShould(true);
-        }
+
         return noClasses()
                 .that()
                 .resideInAPackage(packageOf(module))

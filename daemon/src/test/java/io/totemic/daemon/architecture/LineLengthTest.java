@@ -49,7 +49,7 @@ final class LineLengthTest {
         assertThat(tooLong).isEmpty();
     }
 
-    private static List<Path> files() throws IOException {
+    static List<Path> files() throws IOException {
         final List<Path> files = new ArrayList<>();
         Files.walkFileTree(HOME, new SimpleFileVisitor<>() {
             @Override

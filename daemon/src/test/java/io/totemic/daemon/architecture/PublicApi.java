@@ -46,6 +46,7 @@ final class PublicApi {
             "io.totemic.config",
             "io.totemic.embedded",
             "io.totemic.lock",
+            "io.totemic.management",
             "io.totemic.map",
             "io.totemic.members",
             "io.totemic.protocol.group",
@@ -54,7 +55,8 @@ final class PublicApi {
             "io.totemic.simulation.kit",
             "io.totemic.singleton",
             "io.totemic.stream",
-            "io.totemic.supervision");
+            "io.totemic.supervision",
+            "io.totemic.trace");
 
     private final TreeMap<String, Class<?>> types = new TreeMap<>();
     private final TreeSet<String> leaks = new TreeSet<>();

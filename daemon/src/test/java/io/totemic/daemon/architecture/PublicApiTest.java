@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,6 +35,38 @@ final class PublicApiTest {
         assertThat(api)
                 .as("the public API; after an intended change write docs/api.txt again, see CONTRIBUTING.md")
                 .isEqualTo(Files.readString(FILE));
+    }
+
+    /** That list is never written again. */
+    @Test
+    void shouldKeepAllThatWasPromised() throws IOException {
+        final Set<String> lost = promisesIn(Files.readAllLines(Path.of("src/test/resources/api-d4f8d159.txt")));
+        assertThat(lost).hasSizeGreaterThan(1_000);
+
+        lost.removeAll(promisesIn(API.lines()));
+
+        assertThat(lost).as("removed or changed; add and deprecate instead").isEmpty();
+    }
+
+    /** Each type, and each of its supertypes and members with the name of the type. */
+    private static Set<String> promisesIn(final List<String> lines) {
+        final Set<String> promises = new TreeSet<>();
+        String type = "";
+        for (final String line : lines) {
+            if (line.startsWith(" ")) {
+                promises.add(type + " has " + line.strip());
+                continue;
+            }
+            final String[] parts = line.split(" : ", 2);
+            type = parts[0];
+            promises.add(type);
+            if (parts.length > 1) {
+                for (final String supertype : parts[1].split(", (?![^<]*>)", -1)) {
+                    promises.add(type + " is " + supertype);
+                }
+            }
+        }
+        return promises;
     }
 
     @Test

@@ -66,7 +66,7 @@ class FrameProperties {
 
     record Mutation(int place, byte value) {}
 
-    @Property(tries = 1500, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 1500, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldReadWhatWasWritten(@ForAll("messages") final TotemMessage message) {
         final byte[] frame = Frames.encode(message);
 
@@ -74,7 +74,7 @@ class FrameProperties {
         assertThat(Frames.decode(frame)).usingRecursiveComparison().isEqualTo(message);
     }
 
-    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldWriteAtAnyOffset(@ForAll("messages") final TotemMessage message) {
         final byte[] alone = Frames.encode(message);
         final byte[] padded = new byte[OFFSET + alone.length];
@@ -85,17 +85,17 @@ class FrameProperties {
         assertThat(Arrays.copyOfRange(padded, OFFSET, padded.length)).isEqualTo(alone);
     }
 
-    @Property(tries = 5_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 5_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldSurviveAnyBytes(@ForAll final byte[] bytes) {
         assertDecodesIfSane(bytes);
     }
 
-    @Property(tries = 8_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 8_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldSurviveRubbishBehindAHeader(@ForAll("rubbish") final byte[] bytes) {
         assertDecodesIfSane(bytes);
     }
 
-    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldRejectEveryTruncation(@ForAll("messages") final TotemMessage message) {
         final byte[] frame = Frames.encode(message);
         for (int length = 0; length < frame.length; length++) {
@@ -122,7 +122,7 @@ class FrameProperties {
         return capabilities.bits() >>> Integer.SIZE != 0;
     }
 
-    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldRejectTrailingBytes(@ForAll("messages") final TotemMessage message) {
         final byte[] frame = Frames.encode(message);
         final byte[] longer = Arrays.copyOf(frame, frame.length + 1);
@@ -130,7 +130,7 @@ class FrameProperties {
         assertThat(Frames.check(longer)).isEqualTo(message instanceof RegularMessage ? null : FrameFault.LENGTH);
     }
 
-    @Property(tries = 8_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 8_000, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void shouldSurviveMutations(
             @ForAll("messages") final TotemMessage message, @ForAll("mutations") final List<Mutation> mutations) {
         final byte[] frame = Frames.encode(message);

@@ -67,7 +67,7 @@ class HandshakeCodecTest {
     }
 
     /** Callers check that a frame has at least 12 bytes. */
-    @Property(tries = 2000)
+    @Property(tries = 2000, seed = "1")
     void shouldNeverThrow(@ForAll @Size(min = 12, max = 60) final byte[] bytes) {
         bytes[0] = (byte) 0xA1;
         bytes[1] = 0x5E;

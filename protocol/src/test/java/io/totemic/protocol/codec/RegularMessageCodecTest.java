@@ -95,7 +95,7 @@ class RegularMessageCodecTest {
                 .isNull();
     }
 
-    @Property(tries = 2000)
+    @Property(tries = 2000, seed = "1")
     void shouldNotThrowOnRubbish(@ForAll final byte[] rubbish) {
         assertThat(RegularMessageCodec.unwrap(encapsulating(rubbish))).isNull();
     }

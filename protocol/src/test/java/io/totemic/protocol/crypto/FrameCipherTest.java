@@ -117,7 +117,7 @@ class FrameCipherTest {
         assertThat(Arrays.copyOf(opened, plain.length)).isEqualTo(plain);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void shouldMakeTheSameBytesInBothModels(
             @ForAll final CipherSuite suite,
             @ForAll @Size(FrameCipher.KEY_LENGTH) final byte[] key,

@@ -23,7 +23,7 @@ import net.jqwik.api.constraints.Size;
 
 final class PayloadTest {
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void shouldReadTheSameInPiecesAndJoined(
             @ForAll @Size(min = 1, max = 6) final List<@IntRange(min = 0, max = 50) Integer> lengths,
             @ForAll @IntRange(max = 300) final int anyFrom,

@@ -81,7 +81,7 @@ class QuorumCodecProperties {
         return tally.state();
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 2_000, seed = "1")
     void shouldReadWhatWasWritten(@ForAll("messages") final QuorumMessage message) {
         assertThat(QuorumCodec.decode(SENDER, QuorumCodec.encode(message))).isEqualTo(message);
         assertThat(QuorumCodec.decodeAll(SENDER, QuorumCodec.encode(List.of(message, message))))
@@ -108,7 +108,7 @@ class QuorumCodecProperties {
     }
 
     /** Votes can be counted with any state that is decoded from damaged bytes. */
-    @Property(tries = 5_000)
+    @Property(tries = 5_000, seed = "1")
     void shouldSurviveDamage(
             @ForAll("messages") final QuorumMessage message,
             @ForAll @IntRange(min = 0, max = 40) final int places,
@@ -129,7 +129,7 @@ class QuorumCodecProperties {
         }
     }
 
-    @Property(tries = 5_000)
+    @Property(tries = 5_000, seed = "1")
     void shouldSurviveNoise(@ForAll final byte[] noise) {
         assertThat(QuorumCodec.decodeAll(SENDER, noise)).isEmpty();
         assertThat(QuorumCodec.decode(SENDER, noise)).isNull();

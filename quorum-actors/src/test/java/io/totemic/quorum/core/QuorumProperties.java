@@ -35,7 +35,7 @@ class QuorumProperties {
         return Arbitraries.integers().between(0, 2).list().ofSize(NODES).list().ofMaxSize(12);
     }
 
-    @Property(tries = 1_000)
+    @Property(tries = 1_000, seed = "1")
     void shouldNeverHaveTwoQuorateParts(
             @ForAll("votes") final List<Integer> votes,
             @ForAll("partitions") final List<List<Integer>> partitions,
@@ -65,7 +65,7 @@ class QuorumProperties {
     }
 
     /** The quorum decision predicted for a split is the one reached when the split happens. */
-    @Property(tries = 1_000)
+    @Property(tries = 1_000, seed = "1")
     void shouldSupposeWhatHappensThen(
             @ForAll("votes") final List<Integer> votes,
             @ForAll("partitions") final List<List<Integer>> partitions,

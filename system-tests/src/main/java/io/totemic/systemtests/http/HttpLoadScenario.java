@@ -84,6 +84,10 @@ public final class HttpLoadScenario extends LoadedRingScenario {
                             "rotation p99 is %.0f us without HTTP; %.2f times that with the clients at an empty server,"
                                     + " %.2f at another cluster, %.2f at the member",
                             withoutUs, emptyUs / withoutUs, outsiderUs / withoutUs, memberUs / withoutUs);
+            report().say(
+                            "the aim of %.1f times the ring alone is %s",
+                            ALLOWED_RATIO, memberUs <= ALLOWED_RATIO * withoutUs ? "met" : "MISSED");
+            // Not the aim: only that serving costs the ring no more than the same work beside it.
             report().claim(
                             memberUs <= ALLOWED_RATIO * outsiderUs,
                             "rotation p99 is %.2f times that with the same work at another cluster, allowed %.1f",

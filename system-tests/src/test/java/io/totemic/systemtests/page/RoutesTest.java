@@ -101,7 +101,8 @@ final class RoutesTest {
 
     @Test
     void shouldWriteOnlyWhatFitsTheConfigurationMap() throws Exception {
-        assumeTrue(hasMap(1), "another process of this host serves Corosync's clients");
+        assumeTrue(
+                !hasLogged(1, "is used by another process"), "another process of this host serves Corosync's clients");
         assertThat(routes.send("PUT", url(1) + KEY, "*/*", value("u64", "18446744073709551615"))
                         .statusCode())
                 .isEqualTo(204);

@@ -17,7 +17,7 @@ import net.jqwik.api.constraints.Size;
 
 final class MessagePiecesTest {
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void shouldCopyWhatWasAppended(
             @ForAll @Size(min = 1, max = 20) final List<@IntRange(min = 0, max = 300) Integer> lengths,
             @ForAll @IntRange(min = 0, max = 70) final int from,

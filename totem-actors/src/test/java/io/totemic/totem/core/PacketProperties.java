@@ -42,7 +42,7 @@ class PacketProperties {
     }
 
     /** Negative sizes stand for messages of the barrier, which overtake the others; both queues keep their order. */
-    @Property(tries = 150)
+    @Property(tries = 150, seed = "1")
     void shouldDeliverEachMessageOnceInTheOrderOfItsLine(
             @ForAll("sizes") final List<Integer> sizes,
             @ForAll @IntRange(min = 256, max = 9_000) final int limit,
@@ -127,7 +127,7 @@ class PacketProperties {
     }
 
     /** One packet is lost: whole messages in the others are delivered, in order, and nothing that was not sent. */
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void shouldLoseOnlyTheMessagesThatALostPacketTouched(
             @ForAll("smallSizes") final List<Integer> sizes, @ForAll @IntRange(min = 0, max = 40) final int which) {
         final SendQueue queue = open(LIMIT);
@@ -162,7 +162,7 @@ class PacketProperties {
         return Arbitraries.integers().between(4, 2_000).list().ofMinSize(1).ofMaxSize(15);
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 2_000, seed = "1")
     void shouldNeverThrowForWhateverItReads(@ForAll("rubbish") final List<byte[]> payloads) {
         final Receiver receiver = new Receiver();
         for (final byte[] payload : payloads) {

@@ -113,7 +113,7 @@ class SortQueueTest {
     }
 
     /** Compared with a map, starting near the wrap. Each distance is counted from aru, and some steps free frames. */
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void shouldAgreeWithAMapAcrossTheWrap(@ForAll("distances") final List<Integer> distances) {
         final int start = -120;
         final SortQueue queue = new SortQueue(start);

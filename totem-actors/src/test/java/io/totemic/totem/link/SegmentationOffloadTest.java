@@ -27,9 +27,7 @@ final class SegmentationOffloadTest {
 
     @Test
     void shouldCarryManySegmentsInOneCall() {
-        assumeThat(SegmentationOffload.ofSystem().isOn())
-                .as("kernel and JVM can")
-                .isTrue();
+        requireOffload();
 
         final long datagrams = carry(35431, id -> SegmentationOffload.ofSystem());
 
@@ -39,9 +37,7 @@ final class SegmentationOffloadTest {
 
     @Test
     void shouldCarryThemToNodesThatTakeEachSegmentByItself() {
-        assumeThat(SegmentationOffload.ofSystem().isOn())
-                .as("kernel and JVM can")
-                .isTrue();
+        requireOffload();
 
         final long datagrams = carry(35432, id -> id == 1 ? SegmentationOffload.ofSystem() : SegmentationOffload.NONE);
 
@@ -56,9 +52,7 @@ final class SegmentationOffloadTest {
     /** As on devices without checksum offload. */
     @Test
     void shouldGoOnWhereTheKernelRefusesSegments() {
-        assumeThat(SegmentationOffload.ofSystem().isOn())
-                .as("kernel and JVM can")
-                .isTrue();
+        requireOffload();
         // No kernel accepts more than 128.
         carry(35434, id -> new SegmentationOffload(600), 96);
     }
@@ -125,5 +119,12 @@ final class SegmentationOffloadTest {
                             },
                             64);
         }
+    }
+
+    private static void requireOffload() {
+        assumeThat(System.getProperty("os.name") + " " + System.getProperty("os.version"))
+                .as("a kernel with UDP_GRO")
+                .matches("Linux ([5-9]|\\d\\d)\\..*");
+        assertThat(SegmentationOffload.ofSystem().isOn()).isTrue();
     }
 }

@@ -95,7 +95,7 @@ class ReplayWindowTest {
     }
 
     /** Compared with a set of all accepted numbers. */
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void shouldDoAsASetWould(@ForAll("numbers") final List<Long> numbers) {
         final ReplayWindow tested = new ReplayWindow(WIDTH);
         tested.beginAt(50);
