@@ -11,6 +11,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.Totemic;
 import io.totemic.calls.Callbacks;
 import io.totemic.lock.DistributedLock;
+import io.totemic.lock.FencedLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
@@ -106,6 +107,37 @@ enum PublicService {
                 ContractTest.get(((Held) attempt).release());
                 code.run();
             });
+        }
+    },
+    JDK_INTERFACES {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Locks locks = Locks.open(node, "blocking");
+            closing.add(locks::close);
+            final Map<String, Long> map = map(node, "viewed", closing).asMap();
+            final FencedLock lock = locks.reentrantLock("a");
+            return code -> {
+                final CompletableFuture<Long> used = new CompletableFuture<>();
+                final Thread thread = new Thread(() -> {
+                    try {
+                        lock.lockInterruptibly();
+                        lock.unlock();
+                        used.complete(map.compute(freshName(), (key, before) -> {
+                            code.run();
+                            return 1L;
+                        }));
+                    } catch (final InterruptedException | RuntimeException e) {
+                        used.completeExceptionally(e);
+                    }
+                });
+                thread.start();
+                final CompletionStage<Long> stage = used;
+                stage.exceptionally(givenUp -> {
+                    thread.interrupt();
+                    return null;
+                });
+                return used;
+            };
         }
     },
     DISTRIBUTED_LOCK {
