@@ -37,24 +37,26 @@
     <module>config</module>
     <module>membership-fsm</module>
     <module>totem-actors</module>
+    <module>links/aeron</module>
     <module>quorum-actors</module>
     <module>cpg-actors</module>
-    <module>service-actors</module>
+    <module>integrations/service-actors</module>
     <module>bootstrap</module>
-    <module>pekko-coordination</module>
-    <module>corosync-ipc</module>
+    <module>integrations/pekko-coordination</module>
+    <module>integrations/corosync-ipc</module>
     <module>http-management</module>
     <module>simulation</module>
-    <module>simulation-tools</module>
+    <module>testing/simulation-tools</module>
     <module>daemon</module>
+    <module>testing/simulation-commands</module>
     <module>packaging</module>
-    <module>system-tests</module>
-    <module>benchmarks</module>
-    <module>tla</module>
+    <module>testing/system-tests</module>
+    <module>testing/benchmarks</module>
+    <module>testing/tla</module>
     <module>examples</module>
-    <module>examples-spring</module>
-    <module>fuzz</module>
-    <module>relocations</module>
+    <module>examples/spring</module>
+    <module>testing/fuzz</module>
+    <module>packaging/relocations</module>
   </modules>
 
   <properties>
@@ -68,6 +70,12 @@
     <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
     <gpg.skip>${maven.deploy.skip}</gpg.skip>
+
+    <!-- The quick tier; see the profiles full and slow. -->
+    <excludedGroups>full,slow</excludedGroups>
+    <cyclonedx.skip>true</cyclonedx.skip>
+    <!-- Short tests end before the optimising compiler would pay. Modules with long ones set 4. -->
+    <totemic.compiler.level>1</totemic.compiler.level>
 
     <pekko.version>1.7.0</pekko.version>
     <typesafe-config.version>1.4.9</typesafe-config.version>
@@ -120,6 +128,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-totem-actors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-service-actors</artifactId><version>${project.version}</version></dependency>
@@ -130,6 +139,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-system-tests</artifactId><version>${project.version}</version></dependency>
 
       <!-- Apache-2.0 -->
@@ -275,7 +285,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>${totemic.jvm.flags} -Xmx${totemic.test.heap}</argLine>
+            <argLine>
+              ${totemic.jvm.flags} -Xmx${totemic.test.heap} -XX:+UseSerialGC
+              -XX:TieredStopAtLevel=${totemic.compiler.level}
+            </argLine>
             <includes>
               <include>**/*Test.*</include>
               <include>**/*Spec.*</include>
@@ -367,11 +380,49 @@
   </build>
 
   <profiles>
+    <!-- Only compiles and packs, as the launcher does on first use; with -Dmaven.test.skip. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <spotless.check.skip>true</spotless.check.skip>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.source.skip>true</maven.source.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The tests that mvn verify leaves out, and the SBOM. They may need root and the packages that .ci/run lists. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <groups>full</groups>
+        <excludedGroups>slow</excludedGroups>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
+    </profile>
+    <!-- All scenarios on real processes. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <groups>slow</groups>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- Writes what is published, signed, to target/release, which is laid out as a Maven repository; uploads nothing.
          CONTRIBUTING.md has the commands. -->
     <profile>
       <id>release</id>
       <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
         <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
       </properties>
       <build>

@@ -19,7 +19,6 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-corosync-ipc</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-tools</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
@@ -79,4 +78,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A profile, so that a build without tests leaves the simulator out. -->
+    <profile>
+      <id>tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-tools</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

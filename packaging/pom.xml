@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.totemic</groupId>
-      <artifactId>totemic-daemon</artifactId>
+      <artifactId>totemic-simulation-commands</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>
@@ -47,6 +47,11 @@
                   <type>directory</type>
                   <src>${project.basedir}/../daemon/target/lib</src>
                   <mapper><type>perm</type><prefix>/usr/share/totemic/lib</prefix></mapper>
+                </data>
+                <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/../testing/simulation-commands/target/lib</src>
+                  <mapper><type>perm</type><prefix>/usr/share/totemic/tools</prefix></mapper>
                 </data>
                 <data>
                   <type>file</type>
@@ -269,6 +274,10 @@
                 <entry>
                   <name>/usr/share/totemic/lib</name>
                   <collect><from>${project.basedir}/../daemon/target/lib</from></collect>
+                </entry>
+                <entry>
+                  <name>/usr/share/totemic/tools</name>
+                  <collect><from>${project.basedir}/../testing/simulation-commands/target/lib</from></collect>
                 </entry>
                 <entry>
                   <name>/usr/share/totemic/totemic.jar</name>

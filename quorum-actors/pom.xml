@@ -35,7 +35,7 @@
               <!-- VoteRecording is a class of the benchmarks, which depend on this module. -->
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
-                <compileSourceRoot>${project.basedir}/../benchmarks/src/main/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/../testing/benchmarks/src/main/java</compileSourceRoot>
               </compileSourceRoots>
               <testIncludes>
                 <testInclude>io/totemic/quorum/**</testInclude>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>totemic-totem-actors</artifactId>
   <name>Totemic totem-actors</name>
-  <description>Token holder, retransmit tracker, sync barrier, the ring loop and the links.</description>
+  <description>Token holder, retransmit tracker, sync barrier, the ring loop and the seam to a transport.</description>
 
   <properties>
     <module.name>io.totemic.totem</module.name>
@@ -19,8 +19,6 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId></dependency>
-    <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
-    <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

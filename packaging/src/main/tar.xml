@@ -5,6 +5,7 @@
   <baseDirectory>totemic-${project.version}</baseDirectory>
   <fileSets>
     <fileSet><directory>${project.basedir}/../daemon/target/lib</directory><outputDirectory>lib</outputDirectory></fileSet>
+    <fileSet><directory>${project.basedir}/../testing/simulation-commands/target/lib</directory><outputDirectory>tools</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/src/main/man</directory><outputDirectory>man</outputDirectory></fileSet>
   </fileSets>
   <files>

@@ -4,8 +4,10 @@
  */
 package io.totemic;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
+import io.totemic.node.NodeRequests;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
@@ -32,7 +34,8 @@ public final class ByteGroup {
     private final SendLine sends;
     private final NodeRequests requests;
 
-    ByteGroup(final String name, final GroupMember self, final SendLine sends, final NodeRequests requests) {
+    @InternalApi
+    public ByteGroup(final String name, final GroupMember self, final SendLine sends, final NodeRequests requests) {
         this.name = name;
         this.self = self;
         this.requests = requests;

@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import io.totemic.node.EventReader;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;

@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import io.totemic.annotation.InternalApi;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -37,7 +38,8 @@ public class PayloadType<T> {
         return new PayloadType<>(MethodType.methodType(type).wrap().returnType());
     }
 
-    Type type() {
+    @InternalApi
+    public Type type() {
         return type;
     }
 

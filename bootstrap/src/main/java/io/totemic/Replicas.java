@@ -11,7 +11,9 @@ import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgMessage;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
+import io.totemic.storage.StateDirectory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -119,7 +121,8 @@ public final class Replicas {
     private volatile Runnable onMissing = () -> {};
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
-    void open(final ClusterConfig config, final StateDirectory directory, final Executor blocking) {
+    @InternalApi
+    public void open(final ClusterConfig config, final StateDirectory directory, final Executor blocking) {
         lives = directory.stored().lives();
         configured = NodeSet.copyOf(
                 config.nodeList().nodes().stream().map(NodeConfig::nodeId).toList());
@@ -127,11 +130,13 @@ public final class Replicas {
     }
 
     /** Sets what to run when replicas cannot decide without absent nodes. */
-    void onMissing(final Runnable newOnMissing) {
+    @InternalApi
+    public void onMissing(final Runnable newOnMissing) {
         onMissing = newOnMissing;
     }
 
-    void primaryRule(final Supplier<PrimaryRule> current) {
+    @InternalApi
+    public void primaryRule(final Supplier<PrimaryRule> current) {
         primaryRule = current;
     }
 

@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.NodeJournal;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigException.BadValue;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.cpg.core.CpgSettings;
+import io.totemic.node.CorosyncText;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

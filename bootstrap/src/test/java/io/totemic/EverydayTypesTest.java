@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Place;
 import java.math.BigDecimal;
 import java.math.BigInteger;

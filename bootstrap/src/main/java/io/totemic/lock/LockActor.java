@@ -5,7 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.TotemicNode;
-import io.totemic.WholeSteps;
+import io.totemic.calls.WholeSteps;
 import io.totemic.lock.DistributedLock.Acquire;
 import io.totemic.lock.DistributedLock.Answered;
 import io.totemic.lock.DistributedLock.ClientEnded;

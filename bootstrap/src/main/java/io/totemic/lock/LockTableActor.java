@@ -6,10 +6,10 @@ package io.totemic.lock;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
-import io.totemic.WholeSteps;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.WholeSteps;
 import io.totemic.lock.LockTable.Acquire;
 import io.totemic.lock.LockTable.Answered;
 import io.totemic.lock.LockTable.Attach;

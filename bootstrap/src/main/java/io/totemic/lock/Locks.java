@@ -4,10 +4,10 @@
  */
 package io.totemic.lock;
 
-import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
 import io.totemic.calls.Grant;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.LockTable.Attach;
 import io.totemic.lock.LockTable.Close;
 import io.totemic.lock.LockTable.Command;

@@ -5,12 +5,12 @@
 package io.totemic.map;
 
 import io.totemic.PayloadCodec;
-import io.totemic.SerializedPayloads;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
 import io.totemic.map.core.Version;
+import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,12 +4,12 @@
  */
 package io.totemic.map;
 
-import io.totemic.ReplicaDispatcher;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.Receipts;
+import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.Subscribers;
 import io.totemic.map.ReplicatedMap.Attach;
 import io.totemic.map.ReplicatedMap.CallRead;

@@ -4,12 +4,12 @@
  */
 package io.totemic.map;
 
-import io.totemic.ReplicaDispatcher;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
-import io.totemic.WholeSteps;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.Reply;
+import io.totemic.calls.WholeSteps;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;

@@ -4,9 +4,9 @@
  */
 package io.totemic.map;
 
-import io.totemic.SerializedPayloads;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapState;
+import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.util.LinkedHashMap;

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.LifeStore;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.LogEntry;
@@ -13,6 +12,7 @@ import io.totemic.replicated.core.Recovered;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
+import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFile;
 import java.nio.file.Path;
 import java.util.Objects;

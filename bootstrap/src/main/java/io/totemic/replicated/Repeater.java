@@ -6,10 +6,10 @@ package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
 import io.totemic.Replicas;
-import io.totemic.SerializedPayloads;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.PendingCalls;
+import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.RepeatableMachine.Numbered;
 import io.totemic.replicated.RepeatableMachine.Remembered;
 import io.totemic.replicated.RepeatableMachine.Result;

@@ -6,7 +6,6 @@ package io.totemic.replicated;
 
 import com.typesafe.config.Config;
 import io.totemic.ByteGroup;
-import io.totemic.LifeStore;
 import io.totemic.Replicas;
 import io.totemic.UnsendableMessageException;
 import io.totemic.calls.NodeUsers;
@@ -50,6 +49,7 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.Version;
+import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

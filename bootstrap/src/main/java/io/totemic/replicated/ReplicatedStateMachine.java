@@ -6,10 +6,10 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.Replicas;
-import io.totemic.SerializedPayloads;
 import io.totemic.TotemicNode;
-import io.totemic.WholeSteps;
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.WholeSteps;
+import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;

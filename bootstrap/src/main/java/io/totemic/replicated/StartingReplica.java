@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.LifeStore;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.Capabilities;
@@ -30,6 +29,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

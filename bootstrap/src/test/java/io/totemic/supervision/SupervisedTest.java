@@ -6,10 +6,10 @@ package io.totemic.supervision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.NodeFacade;
-import io.totemic.NodeGuardian;
 import io.totemic.TotemicNode;
 import io.totemic.cpg.SendLine;
+import io.totemic.node.NodeFacade;
+import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import java.time.Duration;

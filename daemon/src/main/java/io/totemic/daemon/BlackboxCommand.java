@@ -105,7 +105,10 @@ final class BlackboxCommand implements Callable<Integer> {
         throw new IOException("there is no record in " + places + "; name the state directory with --state-directory");
     }
 
-    /** Where {@link io.totemic.StateDirectory} puts it, as far as that can be known without the node's environment. */
+    /**
+     * Where {@link io.totemic.storage.StateDirectory} puts it, as far as that can be known without the node's
+     * environment.
+     */
     private static Set<Path> usualPlaces() throws IOException {
         final Set<Path> places = new LinkedHashSet<>();
         if (Files.isReadable(CONFIGURATION)) {

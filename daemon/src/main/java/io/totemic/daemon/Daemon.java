@@ -11,7 +11,9 @@ import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,7 +24,13 @@ import picocli.CommandLine.HelpCommand;
         name = "totemic",
         mixinStandardHelpOptions = true,
         versionProvider = Daemon.Version.class,
-        description = "Corosync for the JVM: total order, membership, quorum and process groups.")
+        description = "Corosync for the JVM: total order, membership, quorum and process groups.",
+        footer = {
+            "%nMore commands, each with its own --help:",
+            "  simulate, histories   Run clusters in virtual time under faults.",
+            "  check-trace           Check the traces of real nodes.",
+            "  example, bench, mutants, tla, fuzz   Need the source tree."
+        })
 public final class Daemon implements Runnable {
 
     /** Lists the other commands. */
@@ -45,19 +53,12 @@ public final class Daemon implements Runnable {
             "doctor",
             "demo",
             "demo-node",
-            "simulate",
-            "histories",
-            "mutants",
-            "check-trace",
-            "bench",
-            "tla",
-            "fuzz",
             "warm-up",
             HELP);
 
     /** All arguments of these commands, including options, are passed to another module. */
     private static final Set<String> FOR_ANOTHER_MODULE =
-            Set.of("status", "quorumtool", "cfgtool", "cmapctl", "cpgtool", "bench", "tla", "fuzz");
+            Set.of("status", "quorumtool", "cfgtool", "cmapctl", "cpgtool");
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec specification;
@@ -85,13 +86,7 @@ public final class Daemon implements Runnable {
             case "doctor" -> new DoctorCommand();
             case "demo" -> new DemoCommand();
             case "demo-node" -> new DemoNodeCommand();
-            case "simulate" -> new SimulateCommand();
-            case "histories" -> new HistoriesCommand();
-            case "mutants" -> new MutantsCommand();
-            case "check-trace" -> new CheckTraceCommand();
-            case "bench" -> new BenchCommand();
-            case "tla" -> new TlaCommand();
-            case "fuzz" -> new FuzzCommand();
+
             case "warm-up" -> new WarmUpCommand();
             case HELP -> new HelpCommand();
             default -> throw new IllegalArgumentException("there is no command " + name);
@@ -116,6 +111,13 @@ public final class Daemon implements Runnable {
         final NodeStart start = arguments.length == 0 ? null : NodeStart.ofPlain(arguments);
         if (start != null) {
             return statusOf(start);
+        }
+        if (arguments.length > 0 && !COMMANDS.contains(arguments[0])) {
+            for (final CommandProvider provider : ServiceLoader.load(CommandProvider.class)) {
+                if (provider.names().contains(arguments[0])) {
+                    return provider.run(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
+                }
+            }
         }
         final CommandLine commandLine = arguments.length == 0 ? commandLine() : commandLine(arguments[0]);
         return commandLine.execute(arguments);
@@ -165,7 +167,8 @@ public final class Daemon implements Runnable {
         }
     }
 
-    private static CommandLine withFailures(final CommandLine commandLine) {
+    /** Makes an exception of a command end the process with {@link ExitStatus#FATAL}. */
+    public static CommandLine withFailures(final CommandLine commandLine) {
         return commandLine.setExecutionExceptionHandler((failure, failed, parsed) -> fatal(failure, failed.getErr()));
     }
 

@@ -4,12 +4,12 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.StoredState;
 import io.totemic.config.WrittenKeys;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateLock;
+import io.totemic.storage.StoredState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

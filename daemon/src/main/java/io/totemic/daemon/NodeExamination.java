@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.StateDirectory;
+import io.totemic.aeron.AeronLinks;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -16,7 +16,7 @@ import io.totemic.config.SubsystemLogging;
 import io.totemic.daemon.state.StateInspection;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
-import io.totemic.totem.link.AeronLinks;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

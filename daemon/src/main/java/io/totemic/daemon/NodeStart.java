@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.StateDirectory;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -17,6 +16,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.UnusableFileException;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.StateDirectory;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -6,16 +6,16 @@ package io.totemic.daemon;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.InstrumentedStart;
 import io.totemic.NodeProbe;
-import io.totemic.StateDirectory;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.InstrumentedStart;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.StateDirectory;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.reload.ConfigurationFile;
 import java.net.InetSocketAddress;

@@ -14,6 +14,8 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.simulation.trace.TraceCheck;
+import io.totemic.simulation.trace.TraceReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -96,9 +98,9 @@ final class BlackboxCommandTest {
         assertThat(blackbox(arguments.toArray(String[]::new))).isEqualTo(ExitStatus.OK);
         final Path trace = Files.writeString(directory.resolve("trace"), out.toString());
 
-        assertThat(execute("check-trace", trace.toString())).isEqualTo(ExitStatus.FAILED);
-        assertThat(out.toString())
-                .contains("skipped: V1 ViewAlgebra, which requires events that members of groups received")
+        final var run = TraceReader.read(List.of(trace));
+        assertThat(TraceCheck.skipped(run).toString()).contains("V1 ViewAlgebra");
+        assertThat(TraceCheck.violations(run).toString())
                 .contains("E1b NoInvention: 3#1 delivered 3.1c:1 of 3, which nobody originated");
     }
 

@@ -38,13 +38,6 @@ class DaemonTest {
                         "doctor",
                         "demo",
                         "demo-node",
-                        "simulate",
-                        "histories",
-                        "mutants",
-                        "check-trace",
-                        "bench",
-                        "tla",
-                        "fuzz",
                         "warm-up",
                         "help");
     }

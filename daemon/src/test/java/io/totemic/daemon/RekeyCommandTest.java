@@ -7,7 +7,6 @@ package io.totemic.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Keys;
-import io.totemic.StateDirectory;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.KeyStatus.MemberKeys;
@@ -16,6 +15,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
+import io.totemic.storage.StateDirectory;
 import io.totemic.totem.keys.core.KeyChange;
 import java.io.IOException;
 import java.io.PrintWriter;

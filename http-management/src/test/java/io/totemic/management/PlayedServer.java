@@ -5,10 +5,10 @@
 package io.totemic.management;
 
 import com.typesafe.config.ConfigFactory;
-import io.totemic.LifeStore;
 import io.totemic.Replicas;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.protocol.NodeSet;
+import io.totemic.storage.LifeStore;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.NodeSettings;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;

@@ -4,14 +4,14 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.ApplicationSide;
-import io.totemic.NodeFacade;
-import io.totemic.NodeGuardian;
 import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.calls.ApplicationSide;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
+import io.totemic.node.NodeFacade;
+import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;

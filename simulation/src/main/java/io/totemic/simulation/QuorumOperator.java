@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.NodeGuardian;
+import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteChange;

@@ -4,11 +4,11 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.NodeSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.QuorumConfig;
 import io.totemic.config.TotemConfig;
 import io.totemic.cpg.core.CpgSettings;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Scenario;

@@ -4,8 +4,6 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.LifeStore;
-import io.totemic.StoredState;
 import io.totemic.membership.RingIdStore;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.ExpectedVotesStore;
@@ -13,6 +11,8 @@ import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.storage.Disk;
+import io.totemic.storage.LifeStore;
+import io.totemic.storage.StoredState;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;

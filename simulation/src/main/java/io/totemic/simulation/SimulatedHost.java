@@ -4,13 +4,13 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.NodeSettings;
-import io.totemic.StoredState;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.StateFiles;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.StoredState;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
 import java.io.UncheckedIOException;

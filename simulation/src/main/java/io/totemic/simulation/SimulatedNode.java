@@ -4,11 +4,9 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.LifeStore;
-import io.totemic.NodeGuardian;
-import io.totemic.NodeRuntime;
-import io.totemic.NodeSettings;
-import io.totemic.StoredState;
+import io.totemic.node.NodeGuardian;
+import io.totemic.node.NodeRuntime;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Deadlines;
 import io.totemic.quorum.VoteQuorum;
@@ -16,9 +14,13 @@ import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.storage.Disk;
+import io.totemic.storage.LifeStore;
+import io.totemic.storage.StoredState;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.link.LastWill;
+import io.totemic.totem.link.Links;
+import io.totemic.totem.link.Transport;
 import io.totemic.totem.loop.LoopDuty;
 import io.totemic.totem.loop.Pause;
 import io.totemic.totem.reload.ConfigurationFile;
@@ -54,6 +56,8 @@ final class SimulatedNode {
 
     private static final long NOT_ATTACHED_TURN_NS = 100_000L;
     private static final int TURNS_AFTER_WORK = 2;
+
+    private record SimulatedTransport(Links links, LastWill will) implements Transport {}
 
     private final SimulatedSystem system;
     private final SimulatedScheduling scheduling;
@@ -116,14 +120,13 @@ final class SimulatedNode {
         }
         final NodeRuntime runtime = new NodeRuntime(
                 clock,
-                links,
+                new SimulatedTransport(links, will),
                 stored.ringIds(),
                 stored.expectedVotes(),
                 stored.rosters(),
                 keys.store(this),
                 file.apply(this),
                 bound -> scheduling.random().nextLong(bound),
-                will.epoch(),
                 () -> scheduling.random().nextLong(),
                 newDuty -> duty = newDuty,
                 thresholdNs -> lateTurnThresholdNs = thresholdNs,

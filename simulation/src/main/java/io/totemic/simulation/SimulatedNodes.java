@@ -4,15 +4,15 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.NodeGuardian;
-import io.totemic.NodeSettings;
-import io.totemic.StoredState;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
+import io.totemic.node.NodeGuardian;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.storage.StoredState;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.reload.ConfigurationFile;
 import java.util.ArrayList;

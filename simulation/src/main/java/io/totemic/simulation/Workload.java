@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.NodeGuardian;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
 import io.totemic.cpg.core.CpgMessage;
+import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;

@@ -4,11 +4,11 @@
  */
 package io.totemic.daemon.state;
 
-import io.totemic.StateDirectory;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.daemon.ExitStatus;
 import io.totemic.storage.NodeFolder;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -4,9 +4,6 @@
  */
 package io.totemic.daemon.state;
 
-import io.totemic.LifeStore;
-import io.totemic.LivesFile;
-import io.totemic.StoredState;
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.StateFiles;
@@ -16,7 +13,10 @@ import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.Identity;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
+import io.totemic.storage.LifeStore;
+import io.totemic.storage.LivesFile;
 import io.totemic.storage.NodeFolder;
+import io.totemic.storage.StoredState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@
  */
 package io.totemic.daemon.state;
 
-import io.totemic.StoredState;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.RosterFile;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateLock;
+import io.totemic.storage.StoredState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

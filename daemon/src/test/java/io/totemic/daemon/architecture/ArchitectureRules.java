@@ -57,21 +57,32 @@ final class ArchitectureRules {
         final Map<String, List<String>> arrows = new LinkedHashMap<>();
         final List<String> upToTotem = List.of("protocol", "config", "membership");
         final List<String> upToServices = List.of("protocol", "config", "membership", "totem");
-        final List<String> upToBootstrap = with(upToServices, "quorum", "cpg");
+        final List<String> upToBootstrap = with(upToServices, "quorum", "cpg", "storage", "node");
+        // What stands on a node knows its API, and nothing of the ring below it.
+        final List<String> onTheApi = List.of("protocol", "quorum", BOOTSTRAP);
         arrows.put("protocol", List.of());
         arrows.put("config", List.of("protocol"));
         arrows.put("membership", List.of("protocol", "config"));
         arrows.put("totem", upToTotem);
+        arrows.put("aeron", upToServices);
         arrows.put("quorum", upToServices);
         arrows.put("cpg", upToServices);
         arrows.put("cmap", List.of("protocol"));
         arrows.put("cfg", List.of("protocol"));
+        arrows.put("storage", with(upToServices, "quorum"));
+        arrows.put("node", with(upToBootstrap, BOOTSTRAP, "aeron"));
         arrows.put(BOOTSTRAP, upToBootstrap);
+        arrows.put("replicated", with(onTheApi, "storage"));
+        arrows.put("map", with(onTheApi, "replicated"));
+        // An election reads the name of its leader from the nodelist.
+        arrows.put("lock", with(onTheApi, "replicated", "node", "config"));
+        arrows.put("singleton", with(onTheApi, "replicated", "lock"));
+        final List<String> all = with(upToBootstrap, BOOTSTRAP, "replicated", "map", "lock", "singleton");
         arrows.put("ipc", with(upToBootstrap, BOOTSTRAP, "cmap", "cfg"));
-        arrows.put("management", with(upToBootstrap, BOOTSTRAP));
+        arrows.put("management", all);
         arrows.put("trace", with(upToBootstrap, BOOTSTRAP));
-        arrows.put("simulation", with(upToBootstrap, BOOTSTRAP, "trace"));
-        arrows.put("daemon", with(upToBootstrap, BOOTSTRAP, "cmap", "cfg", "ipc", "management", "trace", "simulation"));
+        arrows.put("simulation", with(all, "trace"));
+        arrows.put("daemon", with(all, "aeron", "cmap", "cfg", "ipc", "management", "trace"));
         return arrows;
     }
 
@@ -82,10 +93,7 @@ final class ArchitectureRules {
     }
 
     static Iterable<String> modules() {
-        // The topmost may use all others.
-        return ARROWS.keySet().stream()
-                .filter(module -> ARROWS.get(module).size() < ARROWS.size() - 1)
-                .toList();
+        return ARROWS.keySet();
     }
 
     /** A module uses only the modules in its row. */
@@ -179,11 +187,11 @@ final class ArchitectureRules {
                 || (owner.equals("java.lang.System") && target.getName().equals("identityHashCode"));
     }
 
-    /** Only the link uses Aeron. */
+    /** Only its transport uses Aeron. */
     ArchRule onlyTheLinkSeesAeron() {
         return noClasses()
                 .that()
-                .resideOutsideOfPackage(root + ".totem.link..")
+                .resideOutsideOfPackage(root + ".aeron..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("io.aeron..");

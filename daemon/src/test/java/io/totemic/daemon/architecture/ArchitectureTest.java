@@ -7,6 +7,7 @@ package io.totemic.daemon.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
@@ -58,7 +59,11 @@ final class ArchitectureTest {
                 "cmap",
                 "bootstrap",
                 "ipc",
-                "management"
+                "management",
+                "replicated",
+                "map",
+                "lock",
+                "daemon"
             })
     void shouldNoticeAnArrowThatPointsUp(final String module) {
         assertBroken(BROKEN_LAW.arrowsOf(module), "");
@@ -106,6 +111,15 @@ final class ArchitectureTest {
     }
 
     @Test
+    void shouldKeepOnlyTheApiInTheRootPackage() {
+        assertThat(HOUSE.getPackage("io.totemic").getClasses())
+                .filteredOn(
+                        type -> type.isTopLevelClass() && !type.getSimpleName().equals("package-info"))
+                .isNotEmpty()
+                .allMatch(type -> type.getModifiers().contains(JavaModifier.PUBLIC));
+    }
+
+    @Test
     void shouldHaveNoCycles() {
         LAW.noCycles().check(HOUSE);
         assertBroken(BROKEN_LAW.noCycles(), "Cycle detected");
@@ -120,11 +134,16 @@ final class ArchitectureTest {
     @Test
     void shouldDescribeEveryPackage() throws IOException {
         final Path project = Path.of("").toAbsolutePath().getParent();
-        try (Stream<Path> modules = Files.list(project)) {
+        try (Stream<Path> modules = Files.walk(project, 2)) {
             for (final Path module : modules.sorted(Comparator.naturalOrder()).toList()) {
                 final Path sources = module.resolve("src/main/java");
                 if (Files.isDirectory(sources)) {
-                    assertThat(undescribed(sources)).as(module.toString()).isEmpty();
+                    // Benchmarks and fuzz targets stand in packages of the product, which describes them.
+                    assertThat(undescribed(sources))
+                            .as(module.toString())
+                            .allMatch(folder ->
+                                    ArchitectureTest.class.getResource("/" + sources.relativize(folder)) != null
+                                            && (module.endsWith("benchmarks") || module.endsWith("fuzz")));
                 }
             }
         }

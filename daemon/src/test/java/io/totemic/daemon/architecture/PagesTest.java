@@ -59,7 +59,7 @@ final class PagesTest {
         final List<Path> pages = new ArrayList<>();
         try (Stream<Path> top = Files.list(HOME);
                 Stream<Path> docs = Files.walk(HOME.resolve("docs"));
-                Stream<Path> vqsim = Files.list(HOME.resolve("benchmarks/vqsim"))) {
+                Stream<Path> vqsim = Files.list(HOME.resolve("testing/benchmarks/vqsim"))) {
             Stream.of(top, docs, vqsim)
                     .flatMap(each -> each)
                     .filter(file -> file.toString().endsWith(".md"))

@@ -6,8 +6,6 @@ package io.totemic.daemon.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.LifeStore;
-import io.totemic.LivesFile;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
@@ -21,6 +19,8 @@ import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
 import io.totemic.storage.FileDisk;
+import io.totemic.storage.LifeStore;
+import io.totemic.storage.LivesFile;
 import io.totemic.storage.RecordFile;
 import io.totemic.storage.StateLock;
 import java.io.IOException;

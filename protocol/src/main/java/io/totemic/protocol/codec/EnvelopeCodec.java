@@ -19,7 +19,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>The fields before the frame are unencrypted in every suite. {@link FrameProtection} defines the encoding of frame
  * and tag.
  */
-public final class EnvelopeCodec {
+public final class EnvelopeCodec implements Framing {
 
     public static final int ENVELOPE_VERSION = 1;
     public static final int SUITE_CLEAR = 0;
@@ -95,6 +95,7 @@ public final class EnvelopeCodec {
      *
      * @param keyId id of a key with which frames can be opened
      */
+    @Override
     public int seal(
             final MutableDirectBuffer buffer,
             final int offset,
@@ -120,6 +121,7 @@ public final class EnvelopeCodec {
      *
      * @return the fault; null if there is none
      */
+    @Override
     public FrameFault checkFixedPart(final DirectBuffer buffer, final int offset, final int length) {
         if (length < OVERHEAD + FrameLayout.HEADER_LENGTH || length > maxLength) {
             return FrameFault.ENVELOPE_LENGTH;
@@ -139,16 +141,19 @@ public final class EnvelopeCodec {
      * @param frame if there is no fault, wrapped around the decrypted frame; valid until the next call
      * @return {@link FrameFault#TAG} if the tag does not match; otherwise null
      */
+    @Override
     public FrameFault open(final DirectBuffer buffer, final int offset, final int length, final DirectBuffer frame) {
         return protection.open(buffer, offset, length, frame) ? null : FrameFault.TAG;
     }
 
     /** Id of the key that this codec seals with by default; 0 without a key. */
+    @Override
     public int keyId() {
         return protection.keyId();
     }
 
     /** Describes the default key and suite for users. */
+    @Override
     public String protectionText() {
         return protectionText(protection.suite(), protection.keyId());
     }
@@ -186,5 +191,35 @@ public final class EnvelopeCodec {
     /** Length of the frame in an envelope of {@code length} bytes. */
     public static int frameLength(final int length) {
         return length - OVERHEAD;
+    }
+
+    @Override
+    public int frameOffset() {
+        return FRAME_OFFSET;
+    }
+
+    @Override
+    public int transmitterOf(final DirectBuffer buffer, final int offset) {
+        return transmitter(buffer, offset);
+    }
+
+    @Override
+    public long epochOf(final DirectBuffer buffer, final int offset) {
+        return epoch(buffer, offset);
+    }
+
+    @Override
+    public long counterOf(final DirectBuffer buffer, final int offset) {
+        return counter(buffer, offset);
+    }
+
+    @Override
+    public int keyIdOf(final DirectBuffer buffer, final int offset) {
+        return keyId(buffer, offset);
+    }
+
+    @Override
+    public String protectionOf(final DirectBuffer buffer, final int offset) {
+        return protectionText(suite(buffer, offset), keyId(buffer, offset));
     }
 }

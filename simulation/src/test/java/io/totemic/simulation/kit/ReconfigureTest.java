@@ -8,8 +8,8 @@ import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.NodeSettings;
 import io.totemic.config.ClusterConfig;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.junit.SimulatedTest;

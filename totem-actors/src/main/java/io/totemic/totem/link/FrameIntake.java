@@ -7,9 +7,9 @@ package io.totemic.totem.link;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingTime;
-import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameFault;
 import io.totemic.protocol.codec.FrameSanity;
+import io.totemic.protocol.codec.Framing;
 import java.util.Locale;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,7 +23,7 @@ public final class FrameIntake {
     private final NodeId self;
     private NodeSet configured = NodeSet.EMPTY;
     private NodeSet peers = NodeSet.EMPTY;
-    private final EnvelopeCodec envelopes;
+    private final Framing envelopes;
     private final EpochKeeper epochs;
     private final FrameCounters counters;
     private final FaultLog log;
@@ -42,7 +42,7 @@ public final class FrameIntake {
     public FrameIntake(
             final NodeId self,
             final NodeSet configured,
-            final EnvelopeCodec envelopes,
+            final Framing envelopes,
             final EpochKeeper epochs,
             final FrameCounters counters,
             final EndedNodes ended,
@@ -84,7 +84,7 @@ public final class FrameIntake {
             drop(damage, buffer, offset, length);
             return null;
         }
-        final int transmitter = EnvelopeCodec.transmitter(buffer, offset);
+        final int transmitter = envelopes.transmitterOf(buffer, offset);
         final int index = peers.indexOf(transmitter);
         if (index < 0) {
             drop(FrameFault.TRANSMITTER, buffer, offset, length);
@@ -96,9 +96,9 @@ public final class FrameIntake {
             return null;
         }
         final NodeId peer = peers.get(index);
-        final long epoch = EnvelopeCodec.epoch(buffer, offset);
-        final long counter = EnvelopeCodec.counter(buffer, offset);
-        final int keyId = EnvelopeCodec.keyId(buffer, offset);
+        final long epoch = envelopes.epochOf(buffer, offset);
+        final long counter = envelopes.counterOf(buffer, offset);
+        final int keyId = envelopes.keyIdOf(buffer, offset);
         final boolean isForActors = !epochs.isHandshake(frame);
         FrameFault fault = isForActors
                 ? epochs.onFrame(peer, epoch, counter, keyId)
@@ -152,10 +152,10 @@ public final class FrameIntake {
 
     /** The transmitter, 0 if it is not in the nodelist: otherwise invented ids could fill the memory. */
     private int source(final DirectBuffer buffer, final int offset, final int length) {
-        if (length < EnvelopeCodec.FRAME_OFFSET) {
+        if (length < envelopes.frameOffset()) {
             return 0;
         }
-        final int transmitter = EnvelopeCodec.transmitter(buffer, offset);
+        final int transmitter = envelopes.transmitterOf(buffer, offset);
         return peers.indexOf(transmitter) < 0 ? 0 : transmitter;
     }
 
@@ -166,8 +166,7 @@ public final class FrameIntake {
             case CLUSTER -> "it is of another cluster, totem.cluster_name differs";
             case ENVELOPE_KEY ->
                 "it was sealed with "
-                        + EnvelopeCodec.protectionText(
-                                EnvelopeCodec.suite(buffer, offset), EnvelopeCodec.keyId(buffer, offset))
+                        + envelopes.protectionOf(buffer, offset)
                         + " and this node seals with " + envelopes.protectionText();
             case TRANSMITTER -> "its transmitter is not in the nodelist, or is this node";
             case TAG -> "its tag does not match, it was damaged, forged or sealed with another key";

@@ -11,6 +11,7 @@ import io.totemic.protocol.RingTime;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.FrameStreams;
+import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.codec.HandshakeCodec;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Handshake;
@@ -43,7 +44,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     private final Links links;
     private final FrameCounts counts;
     private final NodeId self;
-    private final EnvelopeCodec envelopes;
+    private final Framing envelopes;
     private final long epoch;
     private final RingTime time;
     private final long[] nextNumbers = new long[FrameStreams.LAST + 1];
@@ -61,11 +62,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
      * @param epoch a different one for each start of this node
      */
     public FramePublisher(
-            final Links links,
-            final NodeId self,
-            final EnvelopeCodec envelopes,
-            final long epoch,
-            final RingTime time) {
+            final Links links, final NodeId self, final Framing envelopes, final long epoch, final RingTime time) {
         this.links = links;
         counts = links.frameCounts();
         this.self = self;
@@ -180,7 +177,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     }
 
     private void sendHandshake(final NodeId peer, final Handshake handshake, final int keyId) {
-        final int frameLength = HandshakeCodec.encode(handshake, buffer, EnvelopeCodec.FRAME_OFFSET);
+        final int frameLength = HandshakeCodec.encode(handshake, buffer, envelopes.frameOffset());
         links.sendControl(peer, buffer, 0, sealed(FrameStreams.CONTROL, frameLength, EnvelopeCodec.EVERYBODY, keyId));
     }
 
@@ -211,8 +208,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     }
 
     private int sealed(final int stream, final TotemMessage message, final int target) {
-        return sealed(
-                stream, FrameCodec.encode(message, buffer, EnvelopeCodec.FRAME_OFFSET), target, envelopes.keyId());
+        return sealed(stream, FrameCodec.encode(message, buffer, envelopes.frameOffset()), target, envelopes.keyId());
     }
 
     private int sealed(final int stream, final int frameLength, final int target, final int keyId) {

@@ -1,0 +1,24 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.calls;
+
+import io.totemic.annotation.InternalApi;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** The actor system of an application, as its node sees it: a real one, or one in a simulation. */
+@InternalApi
+public interface ApplicationSide {
+
+    /** The actor system whose serializers encode and decode messages. */
+    ActorSystem<?> system();
+
+    /**
+     * Spawns an actor that belongs to the node in the application's actor system. It does not outlive the node's actor
+     * system.
+     */
+    <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
+}

@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.aeron.AeronLinkSettings;
+import io.totemic.aeron.DataDestination;
+import io.totemic.aeron.ReceiveBuffer;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.TransportConfig;
+import io.totemic.protocol.NodeId;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Derives the settings of a node's link from the configuration of the cluster. */
+final class LinkSettings {
+
+    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+
+    private static final int SHORTEST_FRAME_BUDGET_BYTES = 1280;
+
+    private LinkSettings() {}
+
+    static AeronLinkSettings of(final ClusterConfig config, final NodeId self) {
+        final int port = config.totem().mcastPort();
+        final int netmtu = config.totem().netmtuBytes();
+        // A frame has at least this length. If packets are shorter, it takes several, each with headers of its own.
+        final int frameBytes = Math.max(netmtu, SHORTEST_FRAME_BUDGET_BYTES);
+        final WindowRule wanted = WindowRule.of(config.totem().maxMessages(), frameBytes);
+        final int grantedBytes = ReceiveBuffer.grantedBytes(wanted.windowBytes());
+        final WindowRule window = WindowRule.of(config.totem().maxMessages(), frameBytes, grantedBytes);
+        if (window.visitBytes() < wanted.visitBytes()) {
+            LOG.warn(
+                    "The kernel buffers at most {} received bytes for a socket, {} are needed: this node sends at most"
+                            + " {} bytes per token visit. Set net.core.rmem_max to {} or more on all nodes for full"
+                            + " speed",
+                    grantedBytes,
+                    wanted.windowBytes(),
+                    window.visitBytes(),
+                    wanted.windowBytes());
+        }
+        if (wanted.isLimiting()) {
+            LOG.warn(
+                    "max_messages is {} and netmtu {}: this node sends at most {} bytes per token visit, which may be"
+                            + " fewer than max_messages frames.",
+                    config.totem().maxMessages(),
+                    netmtu,
+                    wanted.visitBytes());
+        }
+        final TransportConfig transport = config.transport();
+        return new AeronLinkSettings(
+                self,
+                NodeSettings.addresses(config.nodeList().nodes()),
+                port,
+                netmtu,
+                window.windowBytes(),
+                switch (transport.dataDestination()) {
+                    case MULTI_DESTINATION -> new DataDestination.MultiDestination();
+                    // Like Corosync's udp transport, which also uses the port below.
+                    case MULTICAST -> new DataDestination.Multicast(transport.multicastAddress(), port - 1);
+                },
+                transport.driverDirectory().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Path.of(transport.driverDirectory())));
+    }
+}

@@ -1,0 +1,350 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.ByteGroup;
+import io.totemic.ClusterView;
+import io.totemic.Group;
+import io.totemic.GroupEvent;
+import io.totemic.Keys;
+import io.totemic.PayloadCodec;
+import io.totemic.PayloadType;
+import io.totemic.Quorum;
+import io.totemic.Replicas;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ApplicationSide;
+import io.totemic.calls.NodeUsers;
+import io.totemic.config.ClusterConfig;
+import io.totemic.cpg.Cpg;
+import io.totemic.cpg.core.CpgCounters;
+import io.totemic.payload.SerializedPayloads;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.MemberListener;
+import io.totemic.quorum.VoteQuorum;
+import io.totemic.totem.reload.Reloading;
+import io.totemic.totem.reload.core.ReloadResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContext;
+
+/**
+ * Sends requests to the protocol actors of one node, wherever they run. Only this class knows which actor answers what.
+ */
+@InternalApi
+public final class NodeFacade implements TotemicNode {
+
+    private final Supplier<NodeId> self;
+    private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
+    private final CompletableFuture<Done> terminated;
+    private final ApplicationSide application;
+    private final Replicas replicas;
+    private CompletionStage<Done> leaving;
+    private final QuorumFacade quorum;
+    private final Keys keys;
+    private final NodeRequests requests;
+
+    /** For a node that persists nothing of its replicas. */
+    public NodeFacade(
+            final Supplier<NodeId> self,
+            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
+            final CompletableFuture<Done> terminated,
+            final ApplicationSide application) {
+        this(self, protocolActors, terminated, application, new Replicas());
+    }
+
+    /**
+     * For the protocol actors with which {@code protocolActors} will be completed.
+     *
+     * @param self returns the id of the node; throws {@code IllegalStateException} while it is not known
+     * @param protocolActors completed when the node has started
+     * @param terminated completed when the node has terminated
+     * @param application the actor system of the node's users
+     * @param replicas the replicas on the node
+     */
+    public NodeFacade(
+            final Supplier<NodeId> self,
+            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
+            final CompletableFuture<Done> terminated,
+            final ApplicationSide application,
+            final Replicas replicas) {
+        this.application = application;
+        this.replicas = replicas;
+        this.self = self;
+        this.protocolActors = protocolActors;
+        this.terminated = terminated;
+        requests = new NodeRequests(protocolActors, application, replicas.users());
+        quorum = new QuorumFacade(self, protocolActors, requests);
+        keys = new KeysFacade(protocolActors, requests);
+        final CompletionStage<NodeGuardian.ProtocolActors> start = protocolActors;
+        start.thenCompose(started -> {
+                    replicas.users().onEnd(() -> started.sends().close(requests::callBack));
+                    return terminated;
+                })
+                .whenComplete((done, failure) -> replicas.users().end());
+        replicas.onMissing(this::readmit);
+        replicas.primaryRule(() -> protocolActors.getNow(null).lease().primaryRule());
+    }
+
+    @Override
+    public NodeId self() {
+        return self.get();
+    }
+
+    @Override
+    public <T> CompletionStage<Group<T>> join(
+            final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
+        return TypedMembership.join(this, application, group, codec, listener);
+    }
+
+    @Override
+    public <T> PayloadCodec<T> codecOf(final Class<T> type) {
+        return codecOf(PayloadType.of(type));
+    }
+
+    @Override
+    public <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
+        return new SerializedPayloads<>(application.system(), type);
+    }
+
+    @Override
+    public CompletionStage<ByteGroup> joinBytes(
+            final String group, final ActorRef<MemberEvent> listener, final long windowBytes) {
+        return joinBy(group, listener, (started, joined) -> {
+            started.cpg().tell(Cpg.Join.of(group, listener, windowBytes, joined));
+        });
+    }
+
+    @Override
+    public CompletionStage<ByteGroup> joinBytes(
+            final String group, final MemberListener listener, final Executor executor, final long windowBytes) {
+        return joinBy(group, listener, (started, joined) -> {
+            final CompletionStage<GroupMember> inGroup = joined;
+            final Runnable onFailure = () -> {
+                inGroup.thenAccept(member -> started.cpg().tell(new Cpg.MemberFailed(member)));
+            };
+            started.cpg()
+                    .tell(new Cpg.Join(
+                            group,
+                            new SerialListener(group, listener, executor, onFailure),
+                            null,
+                            windowBytes,
+                            joined));
+        });
+    }
+
+    @Override
+    public CompletionStage<ByteGroup> joinForProcess(
+            final String group,
+            final int processId,
+            final MemberListener listener,
+            final ActorRef<?> owner,
+            final long windowBytes) {
+        return joinBy(group, listener, (started, joined) -> {
+            started.cpg().tell(new Cpg.Join(group, listener, owner, windowBytes, processId, joined));
+        });
+    }
+
+    private CompletionStage<ByteGroup> joinBy(
+            final String group,
+            final Object listener,
+            final BiConsumer<NodeGuardian.ProtocolActors, CompletableFuture<GroupMember>> send) {
+        // On the ring loop, a null would end the node.
+        Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(listener, "listener");
+        return NodeRequests.leavingIfAbandoned(
+                request(send)
+                        .thenCombine(
+                                protocolActors,
+                                (member, started) -> new ByteGroup(group, member, started.sends(), requests)),
+                ByteGroup::leave);
+    }
+
+    @Override
+    public void watchMember(final GroupMember member, final Runnable action) {
+        protocolActors.getNow(null).cpg().tell(new Cpg.WatchMember(member, action));
+    }
+
+    @Override
+    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
+        return application.spawn(behavior, name);
+    }
+
+    @Override
+    public CompletionStage<SortedMap<String, List<GroupMember>>> groups() {
+        return request((started, groups) -> started.cpg().tell(new Cpg.GetGroups(groups)));
+    }
+
+    @Override
+    public CompletionStage<CpgCounters> groupCounters() {
+        return request((started, counters) -> started.cpg().tell(new Cpg.GetCounters(counters)));
+    }
+
+    @Override
+    public Quorum quorum() {
+        return quorum;
+    }
+
+    @Override
+    public Keys keys() {
+        return keys;
+    }
+
+    @Override
+    @InternalApi
+    public CompletionStage<ReloadResult> reload() {
+        return reload("");
+    }
+
+    /** Makes all members change to {@code proposal}, or reload their files if it is empty. */
+    CompletionStage<ReloadResult> reload(final String proposal) {
+        return request((started, result) -> started.reloads()
+                .tell(new Reloading.Reload(
+                        proposal,
+                        application.spawn(
+                                Behaviors.receiveMessage(answer -> {
+                                    result.complete(answer);
+                                    return Behaviors.stopped();
+                                }),
+                                "totemic-reload-question"))));
+    }
+
+    /** This node has changed its settings without the others. */
+    void forgetReloads() {
+        if (hasStarted()) {
+            protocolActors.getNow(null).reloads().tell(new Reloading.ChangedAlone());
+        }
+    }
+
+    @Override
+    @InternalApi
+    public CompletionStage<NodeSettings> settings() {
+        return request((started, settings) -> started.guardian().tell(new NodeGuardian.GetSettings(settings)));
+    }
+
+    @Override
+    @InternalApi
+    public CompletionStage<Done> reconfigure(final ClusterConfig next) {
+        return request((started, changed) -> started.guardian().tell(new NodeGuardian.Reconfigure(next, changed)));
+    }
+
+    @Override
+    @InternalApi
+    public CompletionStage<String> refusalOf(final ClusterConfig next) {
+        return quorum.refusalOf(next);
+    }
+
+    @Override
+    public Replicas replicas() {
+        return replicas;
+    }
+
+    @Override
+    @Deprecated
+    public CompletionStage<Done> subscribeQuorum(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+        return quorum.subscribe(subscriber);
+    }
+
+    @Override
+    public CompletionStage<Duration> takeoverDelay() {
+        return protocolActors.thenApply(started -> started.takeoverDelay().get());
+    }
+
+    @Override
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // an annotation of Error Prone would be another dependency for users
+    public CompletionStage<Duration> separation() {
+        return takeoverDelay();
+    }
+
+    @Override
+    public boolean hasEnded(final NodeId node) {
+        return hasStarted() && protocolActors.getNow(null).ended().contains(node);
+    }
+
+    private boolean hasStarted() {
+        return protocolActors.isDone() && !protocolActors.isCompletedExceptionally();
+    }
+
+    private void readmit() {
+        if (hasStarted()) {
+            protocolActors.getNow(null).guardian().tell(new NodeGuardian.Readmit());
+        }
+    }
+
+    @Override
+    public CompletionStage<ClusterView> view() {
+        return request((started, view) -> started.guardian().tell(new NodeGuardian.GetView(view)));
+    }
+
+    @Override
+    public synchronized CompletionStage<Done> leave() {
+        if (protocolActors.isCompletedExceptionally()
+                || terminated.isDone()
+                || replicas.users().hasEnded()) {
+            return CompletableFuture.completedFuture(Done.getInstance());
+        }
+        if (leaving == null) {
+            final ActorSystem<?> system = application.system();
+            // On the thread of the scheduler: what keeps the users from stopping may block their dispatcher too.
+            system.scheduler()
+                    .scheduleOnce(
+                            NodeUsers.waitedFor(system), replicas.users()::giveUp, ExecutionContext.parasitic$.MODULE$);
+            leaving = replicas.handOver()
+                    .thenCompose(gone -> protocolActors)
+                    .thenCompose(this::stop)
+                    .thenApply(done -> {
+                        // Before the caller continues, so that its next call is refused.
+                        replicas.users().end();
+                        return done;
+                    });
+        }
+        // A copy, so that a caller who gives up does not call the departure off.
+        return leaving.thenApply(done -> done);
+    }
+
+    private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {
+        final CompletableFuture<Done> left = requests.doneAtEnd();
+        if (replicas.users().isLeftInUse()) {
+            LoggerFactory.getLogger("totemic.LOCK")
+                    .warn("A lock is still held, or a singleton or leader has not stopped: the node ends without"
+                            + " notice, and the others take over when its process has ended or after their timeouts");
+        }
+        // After a LEAVE the others would take over at once.
+        started.guardian()
+                .tell(replicas.users().isLeftInUse() ? new NodeGuardian.Abandon(left) : new NodeGuardian.Leave(left));
+        return left;
+    }
+
+    @Override
+    public CompletionStage<Done> whenTerminated() {
+        // Callbacks of a future run last to first, and one of the caller must not hold up the end of all other calls.
+        return terminated.minimalCompletionStage().whenComplete((done, failure) -> replicas.users()
+                .end());
+    }
+
+    /**
+     * Sends a request once the node has started. Fails with the exception of the start if the node could not be
+     * started.
+     */
+    private <T> CompletionStage<T> request(final BiConsumer<NodeGuardian.ProtocolActors, CompletableFuture<T>> send) {
+        return requests.request(send);
+    }
+}

@@ -1,0 +1,502 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.ClusterView;
+import io.totemic.Quorum;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.config.ClusterConfig;
+import io.totemic.cpg.Cpg;
+import io.totemic.cpg.CpgActor;
+import io.totemic.cpg.SendLine;
+import io.totemic.membership.MembershipActor;
+import io.totemic.membership.SealRing;
+import io.totemic.protocol.LeaseTerm;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.ProtocolMessage;
+import io.totemic.protocol.QuorumLease;
+import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.codec.Framing;
+import io.totemic.protocol.crypto.KeyRing;
+import io.totemic.quorum.VoteQuorum;
+import io.totemic.quorum.VoteQuorumActor;
+import io.totemic.totem.BarrierCommand;
+import io.totemic.totem.HolderCommand;
+import io.totemic.totem.RetransmitTrackerActor;
+import io.totemic.totem.SyncBarrierActor;
+import io.totemic.totem.TokenHolderActor;
+import io.totemic.totem.TrackerCommand;
+import io.totemic.totem.core.ServiceEvent;
+import io.totemic.totem.core.ServiceId;
+import io.totemic.totem.keys.Rekeying;
+import io.totemic.totem.link.EndedNodes;
+import io.totemic.totem.link.EpochKeeper;
+import io.totemic.totem.link.FrameAdapter;
+import io.totemic.totem.link.FrameCounters;
+import io.totemic.totem.link.FrameIntake;
+import io.totemic.totem.link.FramePublisher;
+import io.totemic.totem.reload.ReloadActor;
+import io.totemic.totem.reload.Reloading;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The guardian of one node: spawns the protocol actors on the ring loop, wires them, and stops them all when one of
+ * them fails. A node whose invariants are broken leaves the ring; it is not restarted with a damaged state.
+ */
+@InternalApi
+public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
+
+    /** The messages of this actor. */
+    public sealed interface Command extends ProtocolMessage {}
+
+    /** Complete {@code view} with what this node currently knows. */
+    public record GetView(CompletableFuture<ClusterView> view) implements Command {}
+
+    /** Complete {@code settings} with those now in force. */
+    public record GetSettings(CompletableFuture<NodeSettings> settings) implements Command {}
+
+    /**
+     * Change this node to {@code next}; see {@link TotemicNode#reconfigure}. {@code changed} is
+     * completed when the protocol actors have been told; exceptionally if the node is not in the nodelist.
+     */
+    public record Reconfigure(ClusterConfig next, CompletableFuture<Done> changed) implements Command {}
+
+    /** Leave the ring and stop. {@code left} is completed when the link is closed. */
+    public record Leave(CompletableFuture<Done> left) implements Command {}
+
+    /** Stop without telling the others, who then wait as for a node that is cut off. */
+    public record Abandon(CompletableFuture<Done> left) implements Command {}
+
+    /** A protocol actor or the loop has failed; see {@link FailStop}. */
+    record Failed() implements Command {}
+
+    private record GroupsLeft() implements Command {}
+
+    /**
+     * Something on this node cannot be decided without absent nodes: nodes that are in quarantine because they were
+     * lost too often may return at once.
+     */
+    public record Readmit() implements Command {}
+
+    private record LeaveAnnounced() implements Command {}
+
+    private record VerdictSeen() implements Command {}
+
+    private record RosterKnown() implements Command {}
+
+    private record LaterNodelist(MembershipActor.LaterNodelist later) implements Command {}
+
+    private record VotesChanged(VoteQuorum.ReloadAnswer answer) implements Command {}
+
+    private record ConsensusTold(long consensusNs) implements Command {}
+
+    private record ConsensusDue() implements Command {}
+
+    private record LeaveSent() implements Command {}
+
+    private record LeaveSettled() implements Command {}
+
+    /**
+     * What callers use to reach the node.
+     *
+     * @param takeoverDelay see {@link TotemicNode#takeoverDelay()}; called by any thread
+     * @param ended see {@link TotemicNode#hasEnded(NodeId)}
+     * @param lease see {@link Quorum#lease()}
+     * @param keys empty if frames are not encrypted
+     * @param reloads makes all members reload their configuration files
+     */
+    public record ProtocolActors(
+            ActorRef<Command> guardian,
+            ActorRef<Cpg.Command> cpg,
+            SendLine sends,
+            ActorRef<VoteQuorum.Command> votequorum,
+            Supplier<Duration> takeoverDelay,
+            EndedNodes ended,
+            QuorumLease lease,
+            Optional<ActorRef<Rekeying.Command>> keys,
+            ActorRef<Reloading.Command> reloads) {
+
+        /** For a node that knows of no node that has ended. */
+        public ProtocolActors(
+                final ActorRef<Command> guardian,
+                final ActorRef<Cpg.Command> cpg,
+                final SendLine sends,
+                final ActorRef<VoteQuorum.Command> votequorum,
+                final Duration takeoverDelay,
+                final QuorumLease lease,
+                final Optional<ActorRef<Rekeying.Command>> keys,
+                final ActorRef<Reloading.Command> reloads) {
+            this(guardian, cpg, sends, votequorum, () -> takeoverDelay, new EndedNodes(), lease, keys, reloads);
+        }
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger("totemic.CFG");
+
+    /** Time for the LEAVE to be sent before the link is closed. */
+    private static final Duration LEAVE_SETTLES = Duration.ofMillis(20);
+
+    /** Time limit for the members on this node to leave their groups. */
+    private static final Duration GROUPS_LEFT_WITHIN = Duration.ofMillis(500);
+
+    private final NodeRuntime runtime;
+    private final TimerScheduler<Command> timers;
+    private final CompletableFuture<Done> terminated;
+    private final FailStop failStop;
+    private final FrameCounters counters = new FrameCounters();
+    private final ActorRef<MembershipActor.Command> membership;
+    private final ActorRef<ProtocolMessage> tracker;
+    private final ActorRef<ProtocolMessage> votequorum;
+    private final ActorRef<ProtocolMessage> cpg;
+    private final ActorRef<ProtocolMessage> holder;
+    private final ActorRef<BarrierCommand> barrier;
+    private final ConsensusChange consensus;
+    private final ActorRef<ProtocolMessage> reload;
+    private final Optional<KeyService> keys;
+    private final FramePublisher publisher;
+    private final KnownRoster roster;
+    private final FrameAdapter frames;
+
+    /** Written by the loop. */
+    private volatile NodeSettings settings;
+
+    private CompletableFuture<Done> left;
+    private boolean isLeaving;
+
+    /**
+     * The behaviour of one node, to be run on its ring loop.
+     *
+     * @param started completed, by the executor for callbacks, when the protocol actors are wired and the link is
+     *     attached
+     * @param terminated completed when the node has terminated; exceptionally if it has failed
+     */
+    public static Behavior<Command> create(
+            final NodeSettings settings,
+            final NodeRuntime runtime,
+            final CompletableFuture<ProtocolActors> started,
+            final CompletableFuture<Done> terminated) {
+        final FailStop failStop = new FailStop(settings.self().nodeId(), runtime, started, terminated);
+        return failStop.over(
+                "guardian",
+                Behaviors.setup(context -> Behaviors.withTimers(timers ->
+                        new NodeGuardian(context, timers, settings, runtime, started, terminated, failStop))));
+    }
+
+    private NodeGuardian(
+            final ActorContext<Command> context,
+            final TimerScheduler<Command> timers,
+            final NodeSettings settings,
+            final NodeRuntime runtime,
+            final CompletableFuture<ProtocolActors> started,
+            final CompletableFuture<Done> terminated,
+            final FailStop failStop) {
+        super(context);
+        this.failStop = failStop;
+        failStop.guardian(context.getSelf());
+        this.settings = settings;
+        consensus = new ConsensusChange(settings.membership());
+        this.runtime = runtime;
+        this.timers = timers;
+        this.terminated = terminated;
+        final NodeId self = settings.self().nodeId();
+        final Optional<KeyRing> keyRing = settings.keyRing();
+        final Framing envelopes =
+                runtime.transport().framing(settings.clusterId(), settings.longestFrameBytes(), keyRing);
+        final long epoch = runtime.transport().will().epoch();
+        publisher = new FramePublisher(runtime.transport().links(), self, envelopes, epoch, runtime.time());
+
+        final LeaseTerm lease = new LeaseTerm(runtime.time()::nowNs, settings.isFenced());
+        membership = spawn(
+                MembershipActor.create(
+                        settings.membership(),
+                        runtime.time(),
+                        publisher,
+                        runtime.store(),
+                        runtime.random(),
+                        runtime.probe()),
+                "membership");
+        tracker = spawn(
+                RetransmitTrackerActor.create(settings.totem(), runtime.time(), publisher, runtime.probe()), "tracker");
+        holder = spawn(
+                TokenHolderActor.create(settings.totem(), runtime.time(), publisher, lease, runtime.probe()), "holder");
+        final EnumSet<ServiceId> services = EnumSet.of(ServiceId.CFG, ServiceId.CPG, ServiceId.VOTEQUORUM);
+        if (keyRing.isPresent()) {
+            services.add(ServiceId.KEYS);
+        }
+        barrier = spawn(
+                SyncBarrierActor.create(self, services, settings.membership().consensusNs(), lease), "barrier");
+        final ActorRef<Command> own = context.getSelf();
+        roster = new KnownRoster(runtime.rosters(), () -> own.tell(new RosterKnown()));
+        votequorum = spawn(
+                VoteQuorumActor.create(
+                        settings.quorum(), runtime.time(), runtime.expectedVotes(), roster, lease, epoch),
+                "votequorum");
+        cpg = spawn(CpgActor.create(self, settings.groups(), runtime.time(), runtime.callbacks()), "cpg");
+        reload = spawn(
+                ReloadActor.create(
+                        self, settings.membership().configured(), runtime.file(), runtime.time(), runtime.probe()),
+                "reload");
+        keys = keyRing.map(
+                ring -> new KeyService(settings, runtime, ring, publisher, behavior -> spawn(behavior, "keys")));
+
+        final ActorRef<TrackerCommand> trackerCommands = tracker.narrow();
+        final ActorRef<HolderCommand> holderCommands = holder.narrow();
+        final ActorRef<ServiceEvent> cpgEvents = cpg.narrow();
+        final ActorRef<ServiceEvent> votequorumEvents = votequorum.narrow();
+        final ActorRef<SealRing> seals = holder.narrow();
+        membership.tell(new MembershipActor.Wire(tracker.narrow(), seals));
+        tracker.tell(new TrackerCommand.Wire(membership, holderCommands, barrier));
+        holder.tell(new HolderCommand.Wire(membership, trackerCommands, cpgEvents));
+        final Map<ServiceId, ActorRef<ServiceEvent>> events = new EnumMap<>(ServiceId.class);
+        events.put(ServiceId.CPG, cpgEvents);
+        events.put(ServiceId.VOTEQUORUM, votequorumEvents);
+        events.put(ServiceId.CFG, reload.narrow());
+        keys.ifPresent(actor -> events.put(ServiceId.KEYS, actor.events()));
+        barrier.tell(new BarrierCommand.Wire(holderCommands, Map.copyOf(events)));
+        votequorum.tell(new VoteQuorum.Wire(barrier, holderCommands));
+        cpg.tell(new Cpg.Wire(barrier, holderCommands));
+        reload.tell(new Reloading.Wire(barrier, holderCommands));
+        keys.ifPresent(actor -> actor.wire(barrier, holderCommands));
+        final EndedNodes ended = new EndedNodes();
+        final EpochKeeper epochs = keys.map(KeyService::epochs).orElse(EpochKeeper.NONE);
+
+        frames = new FrameAdapter(
+                runtime.transport().links(),
+                publisher,
+                new FrameIntake(
+                        self, settings.membership().configured(), envelopes, epochs, counters, ended, runtime.time()),
+                settings.totem().timers().tokenNs(),
+                membership,
+                trackerCommands,
+                holderCommands);
+        runtime.lateTurnNs().accept(lateTurnNs(settings));
+        runtime.attach().accept(new NodeDuty(frames, failStop, runtime.probe()));
+        votequorum.tell(
+                new VoteQuorum.Subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, this::onVerdict)));
+        publisher.notifyNodes(settings.nodelist());
+        membership.tell(new MembershipActor.Adopt(
+                context.messageAdapter(MembershipActor.LaterNodelist.class, LaterNodelist::new)));
+        membership.tell(new MembershipActor.Start());
+        final ActorRef<Cpg.Command> cpgCommands = cpg.narrow();
+        final ProtocolActors protocolActors = new ProtocolActors(
+                context.getSelf(),
+                cpgCommands,
+                new SendLine(cpgCommands),
+                votequorum.narrow(),
+                () -> this.settings.takeoverDelay(),
+                ended,
+                lease.lease(),
+                keys.map(KeyService::commands),
+                reload.narrow());
+        runtime.callbacks().execute(() -> started.complete(protocolActors));
+    }
+
+    /** A turn of the ring loop that takes longer counts as a pause. */
+    private static long lateTurnNs(final NodeSettings settings) {
+        return settings.totem().timers().tokenNs() / 5;
+    }
+
+    private Behavior<Command> onReconfigure(final Reconfigure request) {
+        final CompletableFuture<Done> changed = request.changed();
+        try {
+            settings = settings.changedTo(request.next());
+        } catch (final IllegalArgumentException refused) {
+            runtime.callbacks().execute(() -> changed.completeExceptionally(refused));
+            return this;
+        }
+        runtime.lateTurnNs().accept(lateTurnNs(settings));
+        changeNodes();
+        timers.cancel(new ConsensusDue());
+        membership.tell(new MembershipActor.SettingsChanged(consensus.onWanted(settings.membership())));
+        barrier.tell(new BarrierCommand.ChangeConsensus(
+                settings.membership().consensusNs(), getContext().messageAdapter(Long.class, ConsensusTold::new)));
+        tellEdition();
+        tracker.tell(new TrackerCommand.SettingsChanged(settings.totem()));
+        holder.tell(new HolderCommand.SettingsChanged(settings.totem()));
+        votequorum.tell(new VoteQuorum.Reload(
+                settings.quorum(), getContext().messageAdapter(VoteQuorum.ReloadAnswer.class, VotesChanged::new)));
+        runtime.callbacks().execute(() -> changed.complete(Done.getInstance()));
+        return this;
+    }
+
+    private void changeNodes() {
+        final NodeSet configured = settings.membership().configured();
+        runtime.transport().links().change(settings.addresses());
+        frames.change(configured, settings.totem().timers().tokenNs());
+        publisher.notifyNodes(settings.nodelist());
+        keys.ifPresent(service -> service.change(settings.membership()));
+        reload.tell(new Reloading.NodesChanged(configured));
+    }
+
+    private void tellEdition() {
+        membership.tell(new MembershipActor.EditionChanged(
+                roster.cluster(), roster.editionOf(settings.addresses().keySet())));
+    }
+
+    /** This node was away while the cluster changed its nodelist. */
+    private Behavior<Command> onLaterNodelist(final LaterNodelist found) {
+        final NodeSettings next = settings.withNodes(found.later().nodes());
+        if (!next.addresses().equals(settings.addresses())) {
+            settings = next;
+            LOG.warn(
+                    "The nodelist of the cluster has changed, and this node's configuration file is out of date: using"
+                            + " nodes {} of edition {}",
+                    settings.membership().configured(),
+                    found.later().edition());
+            changeNodes();
+            membership.tell(new MembershipActor.SettingsChanged(consensus.onWanted(settings.membership())));
+        }
+        membership.tell(new MembershipActor.EditionChanged(
+                found.later().cluster(), found.later().edition()));
+        return this;
+    }
+
+    /** Without quorum, a ring has nothing to lose by another attempt with nodes in quarantine. */
+    private Command onVerdict(final VoteQuorum.VerdictChanged changed) {
+        runtime.probe().decided(changed.status());
+        return changed.verdict().state() == QuorumVerdict.State.NOT_QUORATE ? new Readmit() : new VerdictSeen();
+    }
+
+    private <T> ActorRef<T> spawn(final Behavior<T> behavior, final String name) {
+        final ActorRef<T> actor = getContext().spawn(failStop.over(name, behavior), name, runtime.protocolActors());
+        getContext().watch(actor);
+        return actor;
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(GetView.class, m -> {
+                    getContext()
+                            .spawnAnonymous(
+                                    ViewCollector.create(
+                                            settings,
+                                            counters,
+                                            membership,
+                                            tracker.narrow(),
+                                            votequorum.narrow(),
+                                            view -> runtime.callbacks()
+                                                    .execute(() -> m.view().complete(view))),
+                                    runtime.protocolActors());
+                    return this;
+                })
+                .onMessage(Leave.class, m -> {
+                    left = m.left();
+                    // Like Corosync: the members on this node leave their groups before the node leaves the ring.
+                    // Without a ring no other node can be notified, hence the time limit.
+                    cpg.tell(new Cpg.LeaveAll(getContext()
+                            .spawnAnonymous(
+                                    Behaviors.receiveMessage(done -> {
+                                        getContext().getSelf().tell(new GroupsLeft());
+                                        return Behaviors.stopped();
+                                    }),
+                                    runtime.protocolActors())));
+                    timers.startSingleTimer(new GroupsLeft(), GROUPS_LEFT_WITHIN);
+                    return this;
+                })
+                .onMessage(Abandon.class, m -> {
+                    left = m.left();
+                    return Behaviors.stopped();
+                })
+                .onMessage(GroupsLeft.class, m -> {
+                    if (!isLeaving) {
+                        isLeaving = true;
+                        timers.cancel(new GroupsLeft());
+                        votequorum.tell(new VoteQuorum.AnnounceLeave(
+                                getContext().messageAdapter(Done.class, done -> new LeaveAnnounced())));
+                    }
+                    return this;
+                })
+                .onMessage(GetSettings.class, m -> {
+                    final NodeSettings current = settings;
+                    runtime.callbacks().execute(() -> m.settings().complete(current));
+                    return this;
+                })
+                .onMessage(Reconfigure.class, this::onReconfigure)
+                .onMessage(LaterNodelist.class, this::onLaterNodelist)
+                .onMessage(RosterKnown.class, m -> {
+                    tellEdition();
+                    return this;
+                })
+                .onMessage(ConsensusTold.class, m -> {
+                    final Duration wait = consensus.onTold(m.consensusNs());
+                    if (!wait.isZero()) {
+                        timers.startSingleTimer(new ConsensusDue(), wait);
+                    }
+                    return this;
+                })
+                .onMessage(ConsensusDue.class, m -> {
+                    membership.tell(new MembershipActor.SettingsChanged(consensus.onDue()));
+                    return this;
+                })
+                .onMessage(VotesChanged.class, m -> {
+                    if (!m.answer().refusal().isEmpty()) {
+                        LOG.error(
+                                "The votes remain as they were: {}", m.answer().refusal());
+                    }
+                    return this;
+                })
+                .onMessage(VerdictSeen.class, m -> this)
+                .onMessage(Readmit.class, m -> {
+                    membership.tell(new MembershipActor.Readmit());
+                    return this;
+                })
+                .onMessage(LeaveAnnounced.class, m -> {
+                    membership.tell(new MembershipActor.Leave(
+                            getContext().messageAdapter(Done.class, done -> new LeaveSent())));
+                    return this;
+                })
+                .onMessage(LeaveSent.class, m -> {
+                    timers.startSingleTimer(new LeaveSettled(), LEAVE_SETTLES);
+                    return this;
+                })
+                .onMessage(LeaveSettled.class, m -> Behaviors.stopped())
+                .onMessage(Failed.class, m -> Behaviors.stopped())
+                .onSignal(ChildFailed.class, signal -> {
+                    failStop.fail(signal.getRef().path().name(), signal.getCause());
+                    return Behaviors.stopped();
+                })
+                .onSignal(Terminated.class, signal -> this)
+                .onSignal(PostStop.class, signal -> {
+                    close();
+                    return this;
+                })
+                .build();
+    }
+
+    private void close() {
+        runtime.detach().run();
+        runtime.transport().links().close();
+        final boolean hasFailed = failStop.hasFailed();
+        runtime.callbacks().execute(() -> {
+            if (left != null) {
+                left.complete(Done.getInstance());
+            }
+            if (!hasFailed) {
+                terminated.complete(Done.getInstance());
+            }
+        });
+    }
+}

@@ -1,0 +1,153 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.NodeProbe;
+import io.totemic.Replicas;
+import io.totemic.TotemicSettings;
+import io.totemic.aeron.AeronLinkSettings;
+import io.totemic.aeron.AeronTransport;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.ProtectionConfig;
+import io.totemic.journal.JournalProbe;
+import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.storage.StateDirectory;
+import io.totemic.storage.StoredState;
+import io.totemic.totem.keys.FileKeyStore;
+import io.totemic.totem.link.Links;
+import io.totemic.totem.link.Transport;
+import io.totemic.totem.loop.RingLoop;
+import io.totemic.totem.loop.RingLoopDispatcher;
+import io.totemic.totem.reload.ConfigurationFile;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.util.control.NonFatal;
+
+/** Opens what a real node needs of its host, and spawns its guardian on the ring loop. */
+record NodeLaunch(
+        ActorSystem<?> system,
+        CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
+        CompletableFuture<Done> terminated,
+        Replicas replicas,
+        NodeJournal journal,
+        Executor callbacks) {
+    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+
+    /** Blocks. */
+    void open(
+            final TotemicSettings totemic,
+            final UnaryOperator<Links> around,
+            final NodeProbe probe,
+            final ConfigurationFile file,
+            final Executor blocking) {
+        final ClusterConfig config = totemic.cluster();
+        final NodeId self = totemic.self();
+        TotemSettingsLog.log(config.totem());
+        final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
+
+        final FileKeyStore keyStore = new FileKeyStore(
+                StateDirectory.of(config, self), config.protection().key(), blocking);
+        final NodeSettings settings = protect(
+                NodeSettings.of(config, self, linkSettings.maxFrameBytes(), linkSettings.windowBytes())
+                        .with(totemic.groups()),
+                config.protection(),
+                keyStore);
+        // Reads from the kernel's generator, which does not block.
+        final SecureRandom secure = new SecureRandom();
+        final Transport transport = new AeronTransport(linkSettings, around, secure::nextLong);
+        final StoredState stored = openState(config, self, transport.links(), blocking);
+        final RingLoop loop = RingLoop.of(system);
+        final Props onLoop = DispatcherSelector.fromConfig(RingLoopDispatcher.PATH);
+        loop.execute(() -> loop.idle(config.transport().idleStrategy()));
+        watchHost(transport);
+        final NodeRuntime runtime = new NodeRuntime(
+                loop,
+                transport,
+                stored.ringIds(),
+                stored.expectedVotes(),
+                stored.rosters(),
+                keyStore,
+                file,
+                new SplittableRandom()::nextLong,
+                secure::nextLong,
+                duty -> loop.attach(duty, duty::onFailure),
+                loop::lateTurnThresholdNs,
+                loop::detach,
+                onLoop,
+                loop.atEndOfTurn(callbacks),
+                new JournalProbe(journal, probe));
+        final CompletionStage<Done> ended = terminated;
+        ended.whenComplete((done, failure) -> {
+            if (failure != null && !NonFatal.apply(failure)) {
+                loop.leaveToPekko(failure);
+            }
+        });
+        system.systemActorOf(
+                NodeGuardian.create(settings, runtime, protocolActors, terminated), "totemic-node", onLoop);
+    }
+
+    /** After the port is open, so that a node that is started twice is told about that first. */
+    private StoredState openState(
+            final ClusterConfig config, final NodeId self, final Links links, final Executor blocking) {
+        try {
+            final StateDirectory directory = StateDirectory.open(config, self, blocking);
+            final CompletionStage<Done> ended = terminated;
+            ended.whenComplete((done, failure) -> directory.close());
+            system.classicSystem().registerOnTermination(directory::close);
+            replicas.open(config, directory, blocking);
+            return directory.stored();
+        } catch (final RuntimeException unusable) {
+            links.close();
+            throw unusable;
+        }
+    }
+
+    private void watchHost(final Transport transport) {
+        journal.meter().readFramesFrom(transport.links().frameCounts());
+        transport.onState(journal.host()::onLink);
+        if (system.settings().config().getBoolean("totemic.last-will")) {
+            final Runnable dismiss = transport.depositWill(journal.host()::onWill);
+            // Dismissed only after an orderly leave. A process whose node has failed may continue without it, and so
+            // may whatever the node's users were doing: only the end of the process ends that.
+            final CompletionStage<Done> left = terminated;
+            left.thenRun(() -> {
+                if (!replicas.users().isLeftInUse()) {
+                    dismiss.run();
+                }
+            });
+        }
+    }
+
+    private static NodeSettings protect(
+            final NodeSettings settings, final ProtectionConfig protection, final FileKeyStore store) {
+        if (!protection.isOn()) {
+            TOTEM.warn("Frames are not encrypted (totem.secauth: off): anyone who can send to this node can control"
+                    + " the cluster");
+            return settings;
+        }
+        final List<ClusterKey> keys = FileKeyStore.keys(protection.key());
+        TOTEM.info(
+                "Frames are encrypted with {} ({}), {} from {}",
+                protection.suite().title(),
+                protection.model().name().toLowerCase(Locale.ROOT),
+                keys,
+                protection.key());
+        return settings.with(new NodeSettings.Protection(keys, store.load(), protection.suite(), protection.model()));
+    }
+}

@@ -1,0 +1,329 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.TotemicNode;
+import io.totemic.aeron.AeronLinks;
+import io.totemic.annotation.InternalApi;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeConfig;
+import io.totemic.config.QuorumConfig;
+import io.totemic.config.TotemConfig;
+import io.totemic.cpg.core.CpgSettings;
+import io.totemic.membership.core.MembershipSettings;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.codec.EnvelopeCodec;
+import io.totemic.protocol.codec.FrameLayout;
+import io.totemic.protocol.crypto.CipherSuite;
+import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.CryptoModel;
+import io.totemic.protocol.crypto.KeyRing;
+import io.totemic.protocol.message.KeyState;
+import io.totemic.protocol.message.Nodelist;
+import io.totemic.quorum.core.DeviceSettings;
+import io.totemic.quorum.core.TallyModes;
+import io.totemic.quorum.core.VoteQuorumSettings;
+import io.totemic.totem.core.FlowLimits;
+import io.totemic.totem.core.LossLimits;
+import io.totemic.totem.core.TokenTimers;
+import io.totemic.totem.core.TotemSettings;
+import io.totemic.totem.keys.core.KeyAgreement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The settings of each protocol actor of one node, derived from the configuration of the cluster.
+ *
+ * @param self this node
+ * @param configured the nodelist, in the order of the file
+ * @param clusterId included in each frame, so that clusters do not mix
+ * @param protection how frames are encrypted; empty if they are not
+ * @param membership settings of the membership protocol
+ * @param totem settings of message ordering
+ * @param quorum settings of votequorum
+ * @param groups settings of the group service
+ * @param isFenced whether something else fences lost nodes
+ */
+@InternalApi
+public record NodeSettings(
+        NodeConfig self,
+        List<NodeConfig> configured,
+        long clusterId,
+        Optional<Protection> protection,
+        MembershipSettings membership,
+        TotemSettings totem,
+        VoteQuorumSettings quorum,
+        CpgSettings groups,
+        boolean isFenced) {
+
+    /**
+     * How frames are encrypted.
+     *
+     * @param keys the key of the cluster, followed during a key change by the one that replaces it
+     * @param stored how far the key change had progressed when the node last ran
+     * @param suite the cipher suite
+     * @param model the implementation of the ciphers
+     */
+    public record Protection(List<ClusterKey> keys, KeyState stored, CipherSuite suite, CryptoModel model) {
+
+        public Protection {
+            keys = List.copyOf(keys);
+        }
+
+        /** With one key and no stored key change. */
+        public Protection(final ClusterKey key, final CipherSuite suite, final CryptoModel model) {
+            this(List.of(key), KeyState.NONE, suite, model);
+        }
+    }
+
+    /**
+     * Length of the longest frame on the token and control streams, which Aeron may fragment: a commit token of 384
+     * nodes in its envelope.
+     */
+    private static final int LONGEST_SPLIT_FRAME_BYTES = 16 * 1024;
+
+    /**
+     * The settings of node {@code self}, whose frames are not encrypted.
+     *
+     * @param maxFrameBytes length of the longest data frame that the link carries, envelope included
+     * @throws IllegalArgumentException if the node is not in the nodelist
+     */
+    public static NodeSettings of(final ClusterConfig config, final NodeId self, final int maxFrameBytes) {
+        return of(config, self, maxFrameBytes, WindowRule.LARGEST_WINDOW_BYTES);
+    }
+
+    /**
+     * Like {@link #of(ClusterConfig, NodeId, int)}, over a link that buffers only {@code windowBytes} for a receiver
+     * that does not read.
+     */
+    static NodeSettings of(
+            final ClusterConfig config, final NodeId self, final int maxFrameBytes, final int windowBytes) {
+        final NodeConfig node = config.nodeList()
+                .find(self)
+                .orElseThrow(() -> new IllegalArgumentException("node " + self + " is not in the nodelist "
+                        + config.nodeList().nodeIds()));
+        final TotemConfig totem = config.totem();
+        final long tokenNs = nanos(totem.tokenMs());
+        return new NodeSettings(
+                node,
+                config.nodeList().nodes(),
+                EnvelopeCodec.clusterId(totem.clusterName()),
+                Optional.empty(),
+                new MembershipSettings(
+                        self,
+                        NodeSet.copyOf(config.nodeList().nodeIds()),
+                        tokenNs,
+                        nanos(totem.tokenRetransmitMs()),
+                        nanos(totem.joinMs()),
+                        nanos(totem.sendJoinMs()),
+                        nanos(totem.consensusMs()),
+                        nanos(totem.mergeMs()),
+                        ClaimedCapabilities.ofThisNode()),
+                new TotemSettings(
+                        self,
+                        new TokenTimers(
+                                tokenNs,
+                                tokenNs / 100 * totem.tokenWarningPercent(),
+                                nanos(totem.tokenRetransmitMs()),
+                                nanos(totem.heartbeatMs()),
+                                nanos(totem.holdMs()),
+                                nanos(totem.mergeMs())),
+                        new FlowLimits(
+                                totem.windowSizeMessages(),
+                                totem.maxMessages(),
+                                totem.acceleratedWindowMessages(),
+                                // During recovery, one frame is encapsulated whole in another.
+                                maxFrameBytes - EnvelopeCodec.OVERHEAD - 2 * FrameLayout.MCAST_HEADER_LENGTH,
+                                WindowRule.of(totem.maxMessages(), maxFrameBytes, windowBytes)
+                                        .visitBytes()),
+                        new LossLimits(
+                                totem.missCountConst(),
+                                totem.failRecvConst(),
+                                totem.seqnoUnchangedConst(),
+                                totem.cancelTokenHoldOnRetransmit()),
+                        0),
+                quorumSettings(config, self),
+                CpgSettings.DEFAULT,
+                config.quorum().isFenced());
+    }
+
+    /**
+     * These settings, changed to what {@code config} says of nodes, votes, timers, windows and limits. The length of
+     * frames, the bytes of a token visit, the cluster, the keys and the limits of groups remain as they are, because
+     * buffers have their size.
+     *
+     * @throws IllegalArgumentException if this node is not in the nodelist
+     */
+    public NodeSettings changedTo(final ClusterConfig config) {
+        final NodeSettings next = of(config, self.nodeId(), longestDataFrameBytes());
+        final FlowLimits flow = next.totem().flow();
+        return new NodeSettings(
+                next.self(),
+                next.configured(),
+                clusterId,
+                protection,
+                next.membership().with(membership.capabilities()),
+                new TotemSettings(
+                        self.nodeId(),
+                        next.totem().timers(),
+                        new FlowLimits(
+                                flow.windowSizeMessages(),
+                                flow.maxMessages(),
+                                flow.acceleratedWindow(),
+                                totem.flow().maxPayloadBytes(),
+                                totem.flow().maxVisitBytes()),
+                        next.totem().loss(),
+                        totem.initialSeq()),
+                next.quorum(),
+                groups,
+                isFenced);
+    }
+
+    /**
+     * Why this node cannot have the address that {@code next} has for it; empty if it can, or if it has that address.
+     * May block, see {@link AeronLinks#refusalOf}.
+     */
+    Optional<String> addressRefusal(final ClusterConfig next) {
+        return next.nodeList()
+                .find(self.nodeId())
+                .map(NodeConfig::address)
+                .filter(address -> !address.equals(self.address()))
+                .flatMap(address -> AeronLinks.refusalOf(address, next.totem().mcastPort()));
+    }
+
+    /** The votequorum settings of {@code self}, for its start and after the configuration was read again. */
+    public static VoteQuorumSettings quorumSettings(final ClusterConfig config, final NodeId self) {
+        final QuorumConfig quorum = config.quorum();
+        final TreeMap<NodeId, Integer> votes = new TreeMap<>();
+        config.nodeList().nodes().forEach(node -> votes.put(node.nodeId(), node.quorumVotes()));
+        return new VoteQuorumSettings(
+                self,
+                !quorum.provider().isEmpty(),
+                votes,
+                quorum.expectedVotes(),
+                new TallyModes(
+                        quorum.twoNode(),
+                        quorum.waitForAll(),
+                        quorum.lastManStanding(),
+                        quorum.tieBreaker(),
+                        quorum.allowDownscale(),
+                        quorum.expectedVotesTracking()),
+                quorum.waitForAllAutomatic(),
+                nanos(quorum.lastManStandingWindowMs()),
+                quorum.device()
+                        .map(device -> new DeviceSettings(
+                                device.votes(), nanos(device.timeoutMs()), nanos(device.syncTimeoutMs()))),
+                0);
+    }
+
+    /** A new ring of the keys that this node seals and opens frames with; empty if frames are not encrypted. */
+    Optional<KeyRing> keyRing() {
+        return protection.map(with -> {
+            final List<Integer> live = KeyAgreement.liveAtStart(
+                    with.keys().stream().map(ClusterKey::keyId).toList(), with.stored());
+            return new KeyRing(
+                    self.nodeId().value(),
+                    with.keys().stream()
+                            .filter(key -> live.contains(key.keyId()))
+                            .toList(),
+                    with.suite(),
+                    with.model(),
+                    longestFrameBytes());
+        });
+    }
+
+    /**
+     * Length of the longest frame on any stream, envelope included. With a large {@code netmtu}, that is a data frame.
+     */
+    int longestFrameBytes() {
+        return Math.max(LONGEST_SPLIT_FRAME_BYTES, longestDataFrameBytes());
+    }
+
+    private int longestDataFrameBytes() {
+        return totem.flow().maxPayloadBytes() + EnvelopeCodec.OVERHEAD + 2 * FrameLayout.MCAST_HEADER_LENGTH;
+    }
+
+    /** A copy with the nodes of another nodelist, which contains this node. Votes remain. */
+    NodeSettings withNodes(final List<Nodelist.Entry> nodelist) {
+        final List<NodeConfig> nodes = nodelist.stream()
+                .map(entry -> new NodeConfig(entry.node(), entry.name(), List.of(entry.address()), 1))
+                .toList();
+        return new NodeSettings(
+                nodes.stream()
+                        .filter(node -> node.nodeId().equals(self.nodeId()))
+                        .findFirst()
+                        .orElseThrow(),
+                nodes,
+                clusterId,
+                protection,
+                membership.with(NodeSet.copyOf(addresses(nodes).keySet())),
+                totem,
+                quorum,
+                groups,
+                isFenced);
+    }
+
+    /** The nodelist, as other nodes receive it. */
+    List<Nodelist.Entry> nodelist() {
+        return configured.stream()
+                .map(node -> new Nodelist.Entry(node.nodeId(), node.address(), node.name()))
+                .toList();
+    }
+
+    /** Host name or address literal of each node. */
+    SortedMap<NodeId, String> addresses() {
+        return addresses(configured);
+    }
+
+    static SortedMap<NodeId, String> addresses(final List<NodeConfig> nodes) {
+        final TreeMap<NodeId, String> addresses = new TreeMap<>();
+        nodes.forEach(node -> addresses.put(node.nodeId(), node.address()));
+        return addresses;
+    }
+
+    /** See {@link TotemicNode#takeoverDelay()}. */
+    Duration takeoverDelay() {
+        return Duration.ofNanos(membership.tokenNs() + membership.consensusNs());
+    }
+
+    /** A copy with encrypted frames. */
+    public NodeSettings with(final Protection newProtection) {
+        return new NodeSettings(
+                self, configured, clusterId, Optional.of(newProtection), membership, totem, quorum, groups, isFenced);
+    }
+
+    /** A copy with other settings of the membership protocol. */
+    public NodeSettings with(final MembershipSettings newMembership) {
+        return new NodeSettings(
+                self, configured, clusterId, protection, newMembership, totem, quorum, groups, isFenced);
+    }
+
+    /** A copy with other settings of message ordering. */
+    public NodeSettings with(final TotemSettings newTotem) {
+        return new NodeSettings(
+                self, configured, clusterId, protection, membership, newTotem, quorum, groups, isFenced);
+    }
+
+    /** A copy with other settings of votequorum. */
+    public NodeSettings with(final VoteQuorumSettings newQuorum) {
+        return new NodeSettings(
+                self, configured, clusterId, protection, membership, totem, newQuorum, groups, isFenced);
+    }
+
+    /** A copy with other settings of the group service. */
+    public NodeSettings with(final CpgSettings newGroups) {
+        return new NodeSettings(
+                self, configured, clusterId, protection, membership, totem, quorum, newGroups, isFenced);
+    }
+
+    private static long nanos(final int millis) {
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+}

@@ -1,0 +1,283 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import io.totemic.NodeProbe;
+import io.totemic.Replicas;
+import io.totemic.Totemic;
+import io.totemic.TotemicNode;
+import io.totemic.TotemicSettings;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ApplicationSide;
+import io.totemic.calls.Callbacks;
+import io.totemic.config.ClusterConfig;
+import io.totemic.discovery.DiscoveryActor;
+import io.totemic.discovery.DiscoverySettings;
+import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.MemberListener;
+import io.totemic.totem.link.Links;
+import io.totemic.totem.reload.ConfigurationFile;
+import io.totemic.totem.reload.core.ReloadResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the node of an actor system once: from settings, or when DNS lists enough nodes. Safe from any thread. */
+@InternalApi
+public final class NodeStarter {
+    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+
+    /**
+     * The node leaves in the first of these phases. The others wait for the same departure, because a phase times out,
+     * after 5 or 10 s by default, and replicas may need longer to hand over.
+     */
+    private static final List<String> LEAVING_PHASES = List.of(
+            CoordinatedShutdown.PhaseClusterLeave(),
+            CoordinatedShutdown.PhaseClusterExiting(),
+            CoordinatedShutdown.PhaseClusterExitingDone(),
+            CoordinatedShutdown.PhaseClusterShutdown(),
+            CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
+
+    private static final String STARTED_BEFORE = "the node can be started only once";
+
+    private final ActorSystem<?> system;
+    private final Executor callbacks;
+    private final boolean isGiven;
+    private final CompletableFuture<ClusterConfig> startedWith = new CompletableFuture<>();
+    private final AtomicReference<NodeId> startedAs;
+    private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
+    private final CompletableFuture<Done> terminated;
+    private final Replicas replicas;
+    private final NodeJournal journal = new NodeJournal();
+    private final NodeFacade node;
+    private final ApplicationSide side;
+    private volatile NodeProbe memberProbe = NodeProbe.NONE;
+
+    /** Null until the node is started, and for a node with a configuration file. */
+    private volatile RunningSettings running;
+
+    /** Null if the nodes are not in DNS. */
+    private final AtomicReference<ActorRef<DiscoveryActor.Command>> discovery = new AtomicReference<>();
+
+    /** {@code given} is the id of a node that is already running; null if this object is to start one. */
+    public NodeStarter(
+            final ApplicationSide side,
+            final NodeId given,
+            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
+            final CompletableFuture<Done> terminated,
+            final Replicas replicas) {
+        this.side = side;
+        system = side.system();
+        this.replicas = replicas;
+        this.protocolActors = protocolActors;
+        this.terminated = terminated;
+        isGiven = given != null;
+        startedAs = new AtomicReference<>(given);
+        callbacks = Callbacks.of(system);
+        node = new NodeFacade(this::self, protocolActors, terminated, side, replicas);
+        if (!isGiven) {
+            // Requests wait for a start that may never come.
+            system.getWhenTerminated().whenComplete((done, failure) -> {
+                protocolActors.completeExceptionally(new IllegalStateException("the actor system has terminated"));
+                replicas.users().end();
+            });
+        }
+    }
+
+    /** The node, whose requests wait for the start. */
+    public TotemicNode node() {
+        return node;
+    }
+
+    /** What happens on the node. */
+    public NodeJournal journal() {
+        return journal;
+    }
+
+    /** See {@link Totemic#start()}. */
+    public CompletionStage<Done> start() {
+        if (isGiven) {
+            return protocolActors.thenApply(started -> Done.getInstance());
+        }
+        try {
+            final Config config = system.settings().config();
+            final Optional<DiscoverySettings> dns = DiscoverySettings.of(config.getConfig("totemic"));
+            if (dns.isPresent()) {
+                return discover(dns.get(), new DiscoveredCluster(config, node, this::startDiscovered, () -> running));
+            }
+            return start(TotemicSettings.of(config), config.getConfig("totemic.cluster"));
+        } catch (final ConfigException | io.totemic.config.ConfigException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private CompletionStage<Done> startDiscovered(final Supplier<TotemicSettings> settings, final Config cluster) {
+        try {
+            return start(settings.get(), cluster);
+        } catch (final ConfigException | io.totemic.config.ConfigException refused) {
+            protocolActors.completeExceptionally(refused);
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    private CompletionStage<Done> discover(final DiscoverySettings dns, final DiscoveredCluster cluster) {
+        final ActorRef<DiscoveryActor.Command> actor =
+                side.spawn(DiscoveryActor.create(dns, cluster), "totemic-discovery");
+        if (startedAs.get() != null || !discovery.compareAndSet(null, actor)) {
+            actor.tell(new DiscoveryActor.Stop());
+            return CompletableFuture.failedFuture(new IllegalStateException(STARTED_BEFORE));
+        }
+        final CompletionStage<Done> ended = terminated;
+        ended.whenComplete((done, failure) -> actor.tell(new DiscoveryActor.Stop()));
+        return whenStarted();
+    }
+
+    /** Starts with settings that come from these sections, which may be empty. */
+    public CompletionStage<Done> start(final TotemicSettings settings, final Config cluster) {
+        settings.cluster().notices().forEach(notice -> TOTEM.warn("{}", notice));
+        return startInstrumented(
+                settings,
+                links -> links,
+                NodeProbe.NONE,
+                isGiven ? ConfigurationFile.NONE : new RunningSettings(node, settings.cluster(), cluster, blocking()));
+    }
+
+    /**
+     * Starts the node with a wrapper around its links, which may observe or disturb what they carry, and with a probe.
+     *
+     * @param around returns the links that the node will use, given the real ones; called once, by a thread that may
+     *     block
+     * @param file what the node reloads
+     */
+    public CompletionStage<Done> startInstrumented(
+            final TotemicSettings settings,
+            final UnaryOperator<Links> around,
+            final NodeProbe probe,
+            final ConfigurationFile file) {
+        if (isGiven) {
+            return protocolActors.thenApply(started -> Done.getInstance());
+        }
+        if (!startedAs.compareAndSet(null, settings.self())) {
+            return CompletableFuture.failedFuture(new IllegalStateException(STARTED_BEFORE));
+        }
+        memberProbe = probe;
+        startedWith.complete(settings.cluster());
+        running = file instanceof RunningSettings changeable ? changeable : null;
+        LEAVING_PHASES.forEach(phase -> CoordinatedShutdown.get(system).addTask(phase, "totemic-leave", this::leave));
+        final Executor blocking = blocking();
+        blocking.execute(() -> {
+            try {
+                JvmFlags.check();
+                new NodeLaunch(system, protocolActors, terminated, replicas, journal, callbacks)
+                        .open(settings, around, probe, file, blocking);
+            } catch (final RuntimeException | Error e) {
+                protocolActors.completeExceptionally(e);
+                terminated.completeExceptionally(e);
+            }
+        });
+        return whenStarted();
+    }
+
+    /** On another thread, because all that was opened before the start waits for the same future. */
+    private CompletionStage<Done> whenStarted() {
+        return protocolActors
+                .whenCompleteAsync((started, failure) -> {}, callbacks)
+                .thenApply(started -> Done.getInstance());
+    }
+
+    private Executor blocking() {
+        return system.dispatchers().lookup(DispatcherSelector.blocking());
+    }
+
+    /** See {@link Totemic#startedWith}. */
+    public CompletionStage<ClusterConfig> startedWith() {
+        return startedWith.minimalCompletionStage();
+    }
+
+    /** Whether the node runs. */
+    public boolean isStarted() {
+        return protocolActors.isDone() && !protocolActors.isCompletedExceptionally() && !terminated.isDone();
+    }
+
+    /** See {@link Totemic#self}. */
+    public NodeId self() {
+        final NodeId self = startedAs.get();
+        if (self == null) {
+            throw new IllegalStateException("the node is not started");
+        }
+        return self;
+    }
+
+    /** Also ends a wait for DNS. */
+    public CompletionStage<Done> leave() {
+        if (startedAs.get() != null) {
+            return node.leave();
+        }
+        if (discovery.get() != null) {
+            discovery.get().tell(new DiscoveryActor.Stop());
+            protocolActors.completeExceptionally(new IllegalStateException("the node was left before it started"));
+        }
+        return CompletableFuture.completedFuture(Done.getInstance());
+    }
+
+    /** See {@link Totemic#reload(Config)}. */
+    public CompletionStage<ReloadResult> reload(final Config config) {
+        final RunningSettings changeable = running;
+        return changeable == null
+                ? CompletableFuture.completedFuture(new ReloadResult.Refused(
+                        List.of("this node was not started by an application: reload the files instead")))
+                : changeable.reload(config);
+    }
+
+    /** See {@link TotemicNode#refusalOf}; also tries a new address of this node. */
+    public CompletionStage<String> refusalOf(final ClusterConfig next) {
+        return node.refusalOf(next)
+                .thenCombineAsync(
+                        node.settings(),
+                        (refusal, settings) -> refusal.isEmpty()
+                                ? settings.addressRefusal(next)
+                                        .map(reason -> "node " + self() + " " + reason)
+                                        .orElse("")
+                                : refusal,
+                        blocking());
+    }
+
+    /** The listener, behind the probe if that observes this group. */
+    public MemberListener watched(final String group, final MemberListener listener) {
+        return memberProbe
+                .member(group)
+                .map(probe -> (MemberListener) events -> {
+                    events.forEach(probe);
+                    listener.onEvents(events);
+                })
+                .orElse(listener);
+    }
+
+    /**
+     * The listener itself, or, if the probe observes this group, an actor that passes each event to the probe first.
+     */
+    public ActorRef<MemberEvent> watched(final String group, final ActorRef<MemberEvent> listener) {
+        return memberProbe
+                .member(group)
+                .map(probe -> side.spawn(WatchedListener.create(listener, probe), "totemic-watched"))
+                .orElse(listener);
+    }
+}

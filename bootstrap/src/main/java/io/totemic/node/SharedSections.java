@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigSyntax;
+import io.totemic.config.ConfigEdition;
+import java.util.List;
+
+/**
+ * The part of {@code totemic.cluster} that is the same on all nodes, and that one node proposes to the others: nodes,
+ * quorum options, timers and limits. It is sent as JSON, which, unlike HOCON, cannot refer to files or to the
+ * environment of its reader.
+ */
+final class SharedSections {
+
+    private static final String NODES = "nodelist";
+
+    private static final List<String> SHARED = List.of(NODES, "quorum", "totem", "totemic.timeouts");
+
+    /** What a node decides for itself, and what only a restart can change. */
+    private static final List<String> OWN = List.of(
+            "totem.cluster_name",
+            "totem.netmtu",
+            "totem.interface",
+            "totem.secauth",
+            "totem.crypto_cipher",
+            "totem.crypto_hash",
+            "totem.crypto_model",
+            "totem.keyfile",
+            "totem.key");
+
+    private SharedSections() {}
+
+    /** The shared part of these sections. */
+    static Config of(final Config sections) {
+        Config shared = ConfigFactory.empty();
+        for (final String path : SHARED) {
+            if (sections.hasPath(path)) {
+                shared = shared.withValue(path, sections.getValue(path));
+            }
+        }
+        for (final String path : OWN) {
+            shared = shared.withoutPath(path);
+        }
+        return shared;
+    }
+
+    /** These sections with the nodes of {@code others} if they list none. */
+    static Config withNodesOf(final Config sections, final Config others) {
+        return sections.hasPath(NODES) || !others.hasPath(NODES)
+                ? sections
+                : sections.withValue(NODES, others.getValue(NODES));
+    }
+
+    /** What is sent. */
+    static String encode(final Config shared) {
+        return shared.root().render(ConfigRenderOptions.concise());
+    }
+
+    /**
+     * What was received, possibly from another build.
+     *
+     * @throws com.typesafe.config.ConfigException if it is not JSON
+     */
+    static Config decode(final String received) {
+        return ConfigFactory.parseString(received, ConfigParseOptions.defaults().setSyntax(ConfigSyntax.JSON));
+    }
+
+    /**
+     * The settings in these sections.
+     *
+     * @param origin where they come from, for messages
+     * @throws com.typesafe.config.ConfigException for an unknown section
+     * @throws io.totemic.config.ConfigException with all problems
+     */
+    static ConfigEdition parse(final String origin, final Config sections) {
+        return ConfigEdition.of(origin, CorosyncText.of(sections));
+    }
+}

@@ -1,0 +1,42 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.Group;
+import io.totemic.GroupEvent;
+import io.totemic.PayloadCodec;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ApplicationSide;
+import io.totemic.protocol.group.MemberEvent;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Joins groups on behalf of listeners that receive typed messages instead of bytes. */
+@InternalApi
+public final class TypedMembership {
+
+    private TypedMembership() {}
+
+    public static <T> CompletionStage<Group<T>> join(
+            final TotemicNode node,
+            final ApplicationSide application,
+            final String group,
+            final PayloadCodec<T> codec,
+            final ActorRef<GroupEvent<T>> listener) {
+        Objects.requireNonNull(group, "group");
+        Objects.requireNonNull(codec, "codec");
+        Objects.requireNonNull(listener, "listener");
+        final ActorRef<Object> adapter = application.spawn(MemberAdapter.create(listener, codec), "totemic-member");
+        final ActorRef<MemberEvent> events = adapter.narrow();
+        return NodeRequests.leavingIfAbandoned(
+                node.joinBytes(group, events, MemberAdapter.WINDOW_BYTES)
+                        .whenComplete((joined, failure) -> adapter.tell(
+                                failure == null ? new MemberAdapter.Joined(joined) : new MemberAdapter.Refused()))
+                        .thenApply(joined -> Group.of(joined, codec)),
+                Group::leave);
+    }
+}

@@ -1,0 +1,166 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.config.ClusterConfig;
+import io.totemic.membership.StateFiles;
+import io.totemic.protocol.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/** The directory for the persistent state of a node, which one process at a time has open for that node. */
+@InternalApi
+public final class StateDirectory implements AutoCloseable {
+    /** 1 January 2026. The ring ids of a new cluster start from the time that has elapsed since then. */
+    private static final long FIRST_DAY_MS = 1_767_225_600_000L;
+
+    private static final Path DEFAULT_PARENT = Path.of("totemic-state");
+
+    /** The previous process may be about to end. */
+    private static final int LOCK_ATTEMPTS = 40;
+
+    private static final long LOCK_PAUSE_NS = 50_000_000L;
+
+    private final NodeFolder own;
+    private final StateLock lock;
+    private final List<Path> strays = new ArrayList<>();
+    private final StoredState stored;
+
+    private StateDirectory(
+            final NodeFolder own, final StateLock lock, final ClusterConfig config, final Executor blocking)
+            throws IOException {
+        this.own = own;
+        this.lock = lock;
+        for (final NodeFolder other : neighbours(config)) {
+            if (Files.exists(other.offer())) {
+                take(other);
+            }
+            strays.addAll(other.stateFiles());
+        }
+        Files.deleteIfExists(own.offer());
+        stored = StoredState.open(
+                StateFiles.in(own.directory()),
+                config,
+                own.node(),
+                !own.stateFiles().isEmpty(),
+                blocking,
+                () -> System.currentTimeMillis() - FIRST_DAY_MS);
+    }
+
+    /**
+     * Locks and opens the files of this node. Blocks.
+     *
+     * @throws UncheckedIOException if they cannot be used, with the reason
+     */
+    public static StateDirectory open(final ClusterConfig config, final NodeId self, final Executor blocking) {
+        final NodeFolder own = new NodeFolder(of(config, self).toAbsolutePath(), self);
+        try {
+            Files.createDirectories(own.directory());
+        } catch (final IOException e) {
+            throw new UncheckedIOException(
+                    "state directory " + own.directory() + " cannot be created: " + e.getMessage(), e);
+        }
+        try {
+            final StateLock lock = lock(own);
+            try {
+                return new StateDirectory(own, lock, config, blocking);
+            } catch (final IOException | RuntimeException e) {
+                lock.close();
+                throw e;
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(
+                    "state directory " + own.directory() + " cannot be used: "
+                            + (e instanceof FileSystemException ? e : e.getMessage()),
+                    e);
+        }
+    }
+
+    private static StateLock lock(final NodeFolder own) throws IOException {
+        for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
+            final Optional<StateLock> lock = StateLock.tryAcquire(own.directory(), own.node());
+            if (lock.isPresent()) {
+                return lock.get();
+            }
+            LockSupport.parkNanos(LOCK_PAUSE_NS);
+        }
+        throw new IOException("another node " + own.node() + " is running on it. Give each its own system.state_dir");
+    }
+
+    /** What this host has stored under other ids, as it does if ids come from addresses that change. */
+    private List<NodeFolder> neighbours(final ClusterConfig config) throws IOException {
+        final List<NodeFolder> all = new ArrayList<>(NodeFolder.allIn(own.directory()));
+        if (DEFAULT_PARENT.equals(of(config, own.node()).getParent())) {
+            for (final Path sibling : NodeFolder.list(own.directory().getParent())) {
+                NodeFolder.allIn(sibling).stream()
+                        .filter(other -> config.nodeList().find(other.node()).isEmpty())
+                        .forEach(all::add);
+            }
+        }
+        final List<NodeFolder> others = new ArrayList<>();
+        for (final NodeFolder other : all) {
+            if (!other.node().equals(own.node()) && !other.stateFiles().isEmpty() && !other.isInUse()) {
+                others.add(other);
+            }
+        }
+        return others;
+    }
+
+    /** A state that this node has itself stays where it is. */
+    private void take(final NodeFolder other) throws IOException {
+        Files.createDirectories(own.replicas());
+        for (final Path file : other.stateFiles()) {
+            if (Files.notExists(own.replicas().resolve(file.getFileName()))) {
+                Files.move(file, own.replicas().resolve(file.getFileName()));
+            }
+        }
+        Files.delete(other.offer());
+    }
+
+    public StoredState stored() {
+        return stored;
+    }
+
+    /** Gives the durable replicas their files. */
+    public void mount(final RecordFiles files, final Executor blocking) {
+        files.noteStrays(strays);
+        files.mount(new FileDisk(own.replicas(), blocking));
+    }
+
+    @Override
+    public void close() {
+        lock.close();
+    }
+
+    /**
+     * {@code system.state_dir} if it is set; else {@code $STATE_DIRECTORY}, which systemd sets for a service; else
+     * {@code totemic-state/<node id>} below the working directory.
+     */
+    public static Path of(final ClusterConfig config, final NodeId self) {
+        return chosen(config.system().stateDir()).orElse(DEFAULT_PARENT.resolve(self.toString()));
+    }
+
+    /** The same for this {@code system.state_dir} without a node id: by default, the parent of their directories. */
+    public static Path ofAllNodes(final String configured) {
+        return chosen(configured).orElse(DEFAULT_PARENT);
+    }
+
+    private static Optional<Path> chosen(final String configured) {
+        return Stream.of(configured, System.getenv("STATE_DIRECTORY"))
+                .filter(path -> path != null && !path.isEmpty())
+                .findFirst()
+                .map(Path::of);
+    }
+}

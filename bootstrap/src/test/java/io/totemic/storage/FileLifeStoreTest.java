@@ -1,0 +1,67 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.membership.StateFiles;
+import io.totemic.protocol.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class FileLifeStoreTest {
+
+    private static final NodeId SELF = NodeId.of(2);
+
+    @TempDir
+    private Path directory;
+
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    @Test
+    void shouldReadWhatItHasWritten() {
+        final FileLifeStore store = store();
+        final List<String> stored = new ArrayList<>();
+        assertThat(store.load("orders")).isEqualTo(LifeStore.Life.NONE);
+
+        store.store("orders", new LifeStore.Life(8, 12), () -> stored.add("orders"));
+        store.store("a name = 100 %", new LifeStore.Life(-1, 4), () -> stored.add("other"));
+        assertThat(stored).isEmpty();
+        waiting.forEach(Runnable::run);
+
+        assertThat(stored).containsExactly("orders", "other");
+        assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
+        assertThat(store().load("a name = 100 %")).isEqualTo(new LifeStore.Life(-1, 4));
+    }
+
+    @Test
+    void shouldReadFormatOne() throws IOException {
+        Files.writeString(directory.resolve("lives_2"), "totemic lives 1\n8 c orders\n");
+
+        assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
+        assertThat(store().load("other")).isEqualTo(LifeStore.Life.NONE);
+    }
+
+    @Test
+    void shouldAssumeALifeOfEachGroupIfTheFileIsDamaged() throws IOException {
+        Files.writeString(directory.resolve("lives_2"), "totemic lives 1\n8 c orders\nnonsense\n");
+
+        assertThat(store().load("orders")).isNotEqualTo(LifeStore.Life.NONE);
+        assertThat(store().load("other")).isNotEqualTo(LifeStore.Life.NONE);
+
+        store().store("other", new LifeStore.Life(4, 4), () -> {});
+        waiting.forEach(Runnable::run);
+        assertThat(store().load("orders")).isNotEqualTo(LifeStore.Life.NONE);
+    }
+
+    private FileLifeStore store() {
+        return new FileLifeStore(new LivesFile(StateFiles.in(directory), SELF), waiting::add);
+    }
+}

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.totemic</groupId>
+    <artifactId>totemic-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>totemic-aeron</artifactId>
+  <name>Totemic over Aeron</name>
+  <description>The transport over UDP, on the embedded media driver of Aeron.</description>
+
+  <properties>
+    <module.name>io.totemic.aeron</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-totem-actors</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
+    <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId></dependency>
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,280 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.aeron;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.aeron.logbuffer.FragmentHandler;
+import io.totemic.totem.link.SharedFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.NoOpLock;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+
+/**
+ * One instance of driver and client with their streams. If either fails, the session is closed and another one is
+ * opened.
+ *
+ * <p>Has no thread of its own: driver and client run only in {@link #drive()}.
+ */
+final class AeronSession implements AutoCloseable {
+
+    static final int DATA_STREAM = 1;
+    /** Tokens and control frames, from each node to every other. */
+    static final int PEER_STREAM = 2;
+
+    private static final int MEBIBYTE = 1024 * 1024;
+    private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+    // The client must survive any pause of the process, because the ring has its own timeouts. So these are hours, in
+    // the order that Aeron demands.
+    private static final long CLIENT_LIVENESS_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long UNBLOCK_NS = TimeUnit.HOURS.toNanos(2);
+    private static final long IMAGE_LIVENESS_NS = TimeUnit.MILLISECONDS.toNanos(1000);
+    private static final long CONNECTION_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(800);
+    private static final long TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final LinkErrorLog errors;
+    private final MediaDriver driver;
+    private final Aeron aeron;
+    private final DriverAgents agents;
+    private final AgentInvoker clientInvoker;
+    private final OutgoingStream data;
+    private final LinkPort port;
+    private OutgoingStream[] toPeers = {};
+    private final IncomingStream dataIn;
+    private final IncomingStream fromPeers;
+    private boolean isAllOpen;
+
+    private AeronSession(
+            final AeronLinkSettings settings,
+            final LinkPort port,
+            final LinkErrorLog errors,
+            final MediaDriver driver,
+            final Aeron aeron) {
+        this.errors = errors;
+        this.driver = driver;
+        this.aeron = aeron;
+        this.agents = new DriverAgents(driver.sharedAgentInvoker(), errors);
+        this.clientInvoker = aeron.conductorAgentInvoker();
+        final ChannelNames names = new ChannelNames(settings);
+        this.fromPeers = new IncomingStream(aeron, names.incoming(), PEER_STREAM);
+        this.dataIn = new IncomingStream(aeron, names.incoming(), DATA_STREAM);
+        this.data = new OutgoingStream(
+                aeron,
+                names.outgoingData(),
+                DATA_STREAM,
+                () -> port.newSession(DATA_STREAM, LinkPort.EVERYONE),
+                port::datagramBytes);
+        this.port = port;
+        change(settings);
+    }
+
+    /**
+     * The nodelist has changed: opens streams to new peers and closes those to removed ones, without waiting. If tokens
+     * may now be longer than the streams carry, all are opened again.
+     */
+    void change(final AeronLinkSettings settings) {
+        final PeerAddresses addresses = port.addresses();
+        final String channel = new ChannelNames(settings).outgoing();
+        toPeers = Arrays.copyOf(toPeers, addresses.numbers());
+        for (int number = 0; number < toPeers.length; number++) {
+            final int peer = number;
+            final OutgoingStream before = toPeers[peer];
+            if (before != null && !(addresses.isPeer(peer) && before.channel().equals(channel))) {
+                before.close();
+                toPeers[peer] = null;
+            }
+            if (addresses.isPeer(peer) && toPeers[peer] == null) {
+                toPeers[peer] = new OutgoingStream(
+                        aeron, channel, PEER_STREAM, () -> port.newSession(PEER_STREAM, peer), port::datagramBytes);
+            }
+        }
+        isAllOpen = false;
+    }
+
+    /** Starts driver and client and opens all streams. Takes some tens of milliseconds. */
+    static AeronSession open(
+            final AeronLinkSettings settings, final LinkPort port, final LinkErrorLog errors, final Path directory) {
+        port.forgetSessions();
+        try {
+            SharedFolder.createPrivate(directory);
+        } catch (final IOException taken) {
+            throw new UncheckedIOException(taken);
+        }
+        final MediaDriver driver = MediaDriver.launch(driverContext(port, errors, directory));
+        Aeron aeron = null;
+        try {
+            aeron = Aeron.connect(clientContext(errors, driver));
+            final AeronSession session = new AeronSession(settings, port, errors, driver, aeron);
+            session.awaitOpen();
+            return session;
+        } catch (final RuntimeException | Error failure) {
+            CloseHelper.quietCloseAll(aeron, driver);
+            throw failure;
+        }
+    }
+
+    private static MediaDriver.Context driverContext(
+            final LinkPort port, final LinkErrorLog errors, final Path directory) {
+        final AtomicReference<LinkSendEndpoint> sender = new AtomicReference<>();
+        return new MediaDriver.Context()
+                .aeronDirectoryName(directory.resolve("driver").toString())
+                .threadingMode(ThreadingMode.INVOKER)
+                .asyncExecutorEnabled(false)
+                // Aeron follows links when it deletes.
+                .dirDeleteOnStart(false)
+                .dirDeleteOnShutdown(false)
+                .warnIfDirectoryExists(false)
+                .errorHandler(errors)
+                .conductorBufferLength(MEBIBYTE + RingBufferDescriptor.TRAILER_LENGTH)
+                .counterValuesBufferLength(MEBIBYTE)
+                .errorBufferLength(4 * MEBIBYTE)
+                .lossReportBufferLength(MEBIBYTE)
+                .streamSessionLimit(port.sessionIds().limit())
+                .lowStorageWarningThreshold(0)
+                .publicationTermBufferLength(64 * 1024)
+                .ipcTermBufferLength(64 * 1024)
+                .termBufferSparseFile(true)
+                .timerIntervalNs(TIMER_INTERVAL_NS)
+                .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS)
+                .publicationConnectionTimeoutNs(CONNECTION_TIMEOUT_NS)
+                .publicationUnblockTimeoutNs(UNBLOCK_NS)
+                .clientLivenessTimeoutNs(CLIENT_LIVENESS_NS)
+                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(CLIENT_LIVENESS_NS))
+                .reResolutionCheckIntervalNs(TIMER_INTERVAL_NS)
+                .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
+                        new GuardedReceiveEndpoint(channel, dispatcher, status, context, port, sender::get))
+                .sendChannelEndpointSupplier((channel, status, context) -> {
+                    sender.set(new LinkSendEndpoint(channel, status, context, port));
+                    return sender.get();
+                });
+    }
+
+    private static Aeron.Context clientContext(final LinkErrorLog errors, final MediaDriver driver) {
+        return new Aeron.Context()
+                .aeronDirectoryName(driver.aeronDirectoryName())
+                .driverAgentInvoker(driver.sharedAgentInvoker())
+                .useConductorAgentInvoker(true)
+                .clientLock(NoOpLock.INSTANCE)
+                .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(CLIENT_LIVENESS_NS))
+                .resourceLingerDurationNs(TimeUnit.MILLISECONDS.toNanos(200))
+                .errorHandler(errors)
+                .subscriberErrorHandler(errors);
+    }
+
+    private void awaitOpen() {
+        final long limitNs = System.nanoTime() + START_LIMIT_NS;
+        while (!isAllOpen()) {
+            drive();
+            if (System.nanoTime() - limitNs > 0) {
+                throw new IllegalStateException("Aeron did not open the streams within 10 s");
+            }
+        }
+    }
+
+    private boolean isAllOpen() {
+        boolean isOpen = data.isOpen();
+        isOpen &= dataIn.isOpen();
+        isOpen &= fromPeers.isOpen();
+        for (final OutgoingStream toPeer : toPeers) {
+            isOpen &= toPeer == null || toPeer.isOpen();
+        }
+        return isOpen;
+    }
+
+    /** Runs one round of driver and client. Returns the work done. */
+    int drive() {
+        final int work = agents.turn() + clientInvoker.invoke();
+        errors.rethrow();
+        if (!isAllOpen) {
+            isAllOpen = isAllOpen();
+        }
+        return work;
+    }
+
+    /** The agents of the driver. */
+    DriverAgents driver() {
+        return agents;
+    }
+
+    /** Whether driver or client can no longer work. */
+    boolean isDead() {
+        return errors.isFatal() || aeron.isClosed() || !agents.isRunning() || !clientInvoker.isRunning();
+    }
+
+    int pollData(final FragmentHandler handler, final int limitFrames) {
+        final int polled = dataIn.poll(handler, limitFrames);
+        errors.rethrow();
+        return polled;
+    }
+
+    int pollFromPeers(final FragmentHandler handler, final int limitFrames) {
+        final int polled = fromPeers.poll(handler, limitFrames);
+        errors.rethrow();
+        return polled;
+    }
+
+    OutgoingStream data() {
+        return data;
+    }
+
+    /** The stream to the peer with this number; null if no peer has it. */
+    OutgoingStream toPeer(final int number) {
+        return number < toPeers.length ? toPeers[number] : null;
+    }
+
+    /** Closes the incoming streams and opens them again at the live position, without waiting. */
+    void resubscribe() {
+        dataIn.reopen();
+        fromPeers.reopen();
+        isAllOpen = false;
+    }
+
+    void reopen(final OutgoingStream stream) {
+        stream.reopen();
+        isAllOpen = false;
+    }
+
+    /** Whether every stream is connected to its peers; for tests. */
+    boolean isConnectedTo(final int peersExpected) {
+        boolean isConnected = data.isConnected() && dataIn.images() >= peersExpected;
+        isConnected &= fromPeers.images() >= peersExpected;
+        for (final OutgoingStream toPeer : toPeers) {
+            isConnected &= toPeer == null || peersExpected < port.addresses().numbers() - 1 || toPeer.isConnected();
+        }
+        return isConnected;
+    }
+
+    Aeron client() {
+        return aeron;
+    }
+
+    boolean hasItsDirectories() {
+        return SharedFolder.isOwn(directory())
+                && Files.isDirectory(Path.of(driver.aeronDirectoryName(), "images"))
+                && Files.isDirectory(Path.of(driver.aeronDirectoryName(), "publications"));
+    }
+
+    Path directory() {
+        return Path.of(driver.aeronDirectoryName()).getParent();
+    }
+
+    static boolean isOurStream(final int streamId) {
+        return streamId >= DATA_STREAM && streamId <= PEER_STREAM;
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.quietCloseAll(aeron, driver);
+    }
+}

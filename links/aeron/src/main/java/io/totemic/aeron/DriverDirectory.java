@@ -1,0 +1,169 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.aeron;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.SharedFolder;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the directory of the driver's files, and removes those that killed nodes have left.
+ *
+ * <p>Checks the free space first, because writing to a full memory file system causes a memory fault.
+ */
+final class DriverDirectory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AeronLinks.class);
+    private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    /** Directories claimed by this process, locked or not. */
+    private static final Set<Path> LIVE = ConcurrentHashMap.newKeySet();
+
+    private final String user = System.getProperty("user.name", "nobody").replaceAll("[^A-Za-z0-9_.]", "_");
+    private final Pattern ours = Pattern.compile("(totemic-" + Pattern.quote(user) + "-\\d+-(\\d{1,18})-[0-9a-z]+)("
+            + Pattern.quote(DirectoryLock.SUFFIX) + ")?");
+    private final ToLongFunction<Path> freeBytes;
+
+    DriverDirectory(final ToLongFunction<Path> freeBytes) {
+        this.freeBytes = freeBytes;
+    }
+
+    /** Bytes that this process may still write below a directory; 0 if that is unknown. */
+    static long usableBytes(final Path directory) {
+        try {
+            return Files.isWritable(directory) ? Files.getFileStore(directory).getUsableSpace() : 0;
+        } catch (final IOException unknown) {
+            return 0;
+        }
+    }
+
+    /** A directory that does not exist yet, in a place with enough space; {@link #release} removes it. */
+    Path claim(final AeronLinkSettings settings) {
+        final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Path parent = settings.driverDirectory().orElseGet(() -> defaultParent(settings));
+        removeLeftovers(parent);
+        final long free = freeBytes.applyAsLong(parent);
+        if (free < settings.neededBytes()) {
+            LOG.warn(
+                    "{} has {} bytes free, the link needs {}: its files go to {}, which is slower",
+                    parent,
+                    free,
+                    settings.neededBytes(),
+                    temporary);
+            parent = temporary;
+            removeLeftovers(parent);
+        }
+        return claimIn(parent, settings.self());
+    }
+
+    /**
+     * A service has a directory in which no other user has a say. It shares its space with the system, so some is left.
+     */
+    private Path defaultParent(final AeronLinkSettings settings) {
+        final String own = System.getProperty(SharedFolder.RUN_DIRECTORY_PROPERTY);
+        if (own == null) {
+            return SHARED_MEMORY;
+        }
+        try {
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(Path.of(own)), PosixFilePermissions.fromString("rwxr-xr-x"));
+        } catch (final IOException usuallyThere) {
+            LOG.debug("{} was not created: {}", own, usuallyThere.toString());
+        }
+        removeLeftovers(SHARED_MEMORY);
+        removeLeftovers(Path.of(own));
+        return freeBytes.applyAsLong(Path.of(own)) >= 2 * settings.neededBytes() ? Path.of(own) : SHARED_MEMORY;
+    }
+
+    private Path claimIn(final Path parent, final NodeId self) {
+        final Path claimed =
+                parent.resolve(nameFor(self, ProcessHandle.current().pid()));
+        LIVE.add(claimed);
+        try {
+            if (DirectoryLock.create(claimed)) {
+                return claimed;
+            }
+        } catch (final IOException withoutLocks) {
+            LOG.warn(
+                    "{} cannot be locked ({}): nodes in other containers may remove it",
+                    claimed,
+                    withoutLocks.toString());
+            return claimed;
+        }
+        // Another process took the file for a leftover before it was locked.
+        LIVE.remove(claimed);
+        return claimIn(parent, self);
+    }
+
+    /** Removes a claimed directory if the driver has not done so. */
+    void release(final Path claimed) {
+        LIVE.remove(claimed);
+        SharedFolder.remove(claimed);
+        try {
+            DirectoryLock.release(claimed);
+        } catch (final IOException leftBehind) {
+            LOG.debug("The lock of {} is left for the next start: {}", claimed, leftBehind.toString());
+        }
+    }
+
+    /** The last part starts with a letter, so that builds that check only process ids do not take it for their own. */
+    String nameFor(final NodeId node, final long pid) {
+        final String unique = Long.toString(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), Character.MAX_RADIX);
+        return String.format(Locale.ROOT, "totemic-%s-%s-%d-x%s", user, node, pid, unique);
+    }
+
+    private void removeLeftovers(final Path parent) {
+        final SortedMap<Path, Long> found = new TreeMap<>();
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(parent, "totemic-*")) {
+            for (final Path child : children) {
+                final Matcher matcher = ours.matcher(child.getFileName().toString());
+                if (matcher.matches() && SharedFolder.isOwn(child)) {
+                    found.put(parent.resolve(matcher.group(1)), Long.parseLong(matcher.group(2)));
+                }
+            }
+        } catch (final IOException | DirectoryIteratorException unreadable) {
+            LOG.debug("Leftovers in {} were not looked for: {}", parent, unreadable.toString());
+        }
+        found.forEach((directory, pid) -> {
+            if (isLeftover(directory, pid)) {
+                LOG.info("Removing {}, left by a node that was killed", directory);
+                release(directory);
+            }
+        });
+    }
+
+    /** Without a lock file (older builds, file systems without locks) only the process id in the name can tell. */
+    private static boolean isLeftover(final Path directory, final long pid) {
+        if (LIVE.contains(directory)) {
+            return false;
+        }
+        if (!SharedFolder.isOwn(DirectoryLock.fileOf(directory))) {
+            // In a container a new process often has the id of the killed one.
+            return pid == ProcessHandle.current().pid()
+                    || !ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false);
+        }
+        try {
+            return DirectoryLock.seize(directory);
+        } catch (final IOException unknown) {
+            LOG.debug("{} is left alone: {}", directory, unknown.toString());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.totemic</groupId>
+    <artifactId>totemic-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>totemic-simulation-tools</artifactId>
+  <name>Totemic simulation-tools</name>
+  <description>What works on simulated runs: shrinks, draws and reads them, checks histories, plants faults.</description>
+
+  <properties>
+    <module.name>io.totemic.simulation.tools</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
+    <totemic.compiler.level>4</totemic.compiler.level>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.totemic</groupId>
+    <artifactId>totemic-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>totemic-system-tests</artifactId>
+  <name>Totemic system-tests</name>
+  <description>Scenarios on clusters of real processes, and the harness that starts them.</description>
+
+  <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-commands</artifactId></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Child processes have the flags of their parent: these are the ones that the launcher gives to a node. -->
+          <argLine>${totemic.jvm.flags} -XX:+UseSerialGC -Xms96m -Xmx320m -Xmn24m -XX:SurvivorRatio=3</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

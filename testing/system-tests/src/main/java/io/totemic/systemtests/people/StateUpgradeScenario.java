@@ -1,0 +1,173 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.people;
+
+import io.totemic.membership.FileCondition;
+import io.totemic.membership.FileRingIdStore;
+import io.totemic.membership.StateFiles;
+import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
+import io.totemic.storage.LivesFile;
+import io.totemic.systemtests.Build;
+import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.Scenario;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Three applications of another build write to a durable map and take turns at a lock, and are upgraded one by one. */
+@Command(
+        name = "upgrade-state",
+        description = "Upgrades applications with a durable map and locks node by node, under load.")
+public final class StateUpgradeScenario extends Scenario {
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+    private static final long END_LIMIT_S = 60;
+    private static final int CALLS_OF_A_STEP = 20;
+
+    @Mixin
+    private RingOptions options;
+
+    @Option(names = "--from", required = true, paramLabel = "COMMIT", description = "The other build.")
+    private String commit;
+
+    @Option(
+            names = "--builds",
+            description = "Where the other build is made and kept; by default in a temporary directory.")
+    private Path builds;
+
+    @Override
+    protected String title() {
+        return "Upgrade of a durable map and locks from " + commit;
+    }
+
+    @Override
+    protected void run() throws Exception {
+        try (Site site = new Site(Hosts.LOOPBACK, report(), options)) {
+            final Path home = Build.homeOf(
+                    commit,
+                    builds == null
+                            ? site.directory()
+                            : Files.createDirectories(builds).toAbsolutePath());
+            final String current = System.getProperty("java.class.path");
+            final String other = home.resolve("daemon/target/totemic.jar")
+                    + File.pathSeparator
+                    + Path.of(Application.class
+                            .getProtectionDomain()
+                            .getCodeSource()
+                            .getLocation()
+                            .toURI());
+            site.configure("shop", 1, 1, 1);
+            for (final int node : NODES) {
+                site.startApplication(node, other);
+                site.process(node).send("LOAD");
+            }
+            awaitWork(site);
+            // As long as the others have the other build, a node can go back.
+            replace(site, 1, current);
+            replace(site, 1, other);
+            for (final int node : NODES) {
+                site.stop(node, END_LIMIT_S);
+                killDuringMigration(site, node, current);
+                start(site, node, current);
+            }
+            claimOneIdentity(site);
+            site.killAll();
+            site.startApplications(1, 2, 3);
+            claimNothingLost(site);
+            claimOneHolder(site);
+        }
+    }
+
+    private void replace(final Site site, final int node, final String classPath) throws InterruptedException {
+        site.stop(node, END_LIMIT_S);
+        start(site, node, classPath);
+    }
+
+    private void start(final Site site, final int node, final String classPath) throws InterruptedException {
+        site.startApplication(node, classPath);
+        site.process(node).send("LOAD");
+        awaitWork(site);
+        report().claim(!site.log(node).ask().contains("damaged"), "node %d has found its files whole, and works", node);
+    }
+
+    /** The ring id is the first file that gets its checksum. */
+    private void killDuringMigration(final Site site, final int node, final String classPath)
+            throws InterruptedException {
+        final StateFiles files = StateFiles.in(site.stateOf(node));
+        site.startApplication(node, classPath);
+        while (site.process(node).isAlive()
+                && FileRingIdStore.fileOf(files, NodeId.of(node)).condition() == FileCondition.UNCHECKED) {
+            Thread.sleep(1);
+        }
+        site.kill(node);
+        report().say(
+                        "node %d was killed with its lives %s",
+                        node, new LivesFile(files, NodeId.of(node)).read().condition());
+    }
+
+    private static void awaitWork(final Site site) throws InterruptedException {
+        for (final NodeProcess process : site.processes()) {
+            process.await("WRITTEN", process.count("WRITTEN") + CALLS_OF_A_STEP);
+            process.await("HELD", process.count("HELD") + CALLS_OF_A_STEP);
+        }
+    }
+
+    private void claimOneIdentity(final Site site) {
+        final List<ClusterId> identities =
+                NODES.stream().map(site::identityOf).distinct().toList();
+        report().claim(identities.size() == 1 && identities.get(0).isKnown(), "one identity: %s", identities);
+    }
+
+    private static Stream<NodeProcess.Line> reported(final Site site, final String word) {
+        return site.lives().stream().flatMap(process -> process.reported(word).stream());
+    }
+
+    private void claimNothingLost(final Site site) throws InterruptedException {
+        for (final int node : NODES) {
+            site.await(site.call(node, "KEYS"), "keys [");
+            final Set<String> keys =
+                    Set.copyOf(List.of(site.call(node, "KEYS").ask().split("[\\[\\] ]", -1)));
+            final long lost = reported(site, "WRITTEN")
+                    .filter(line -> !keys.contains(line.text(0)))
+                    .count();
+            report().claim(
+                            lost == 0,
+                            "node %d misses %d of %d confirmed writes",
+                            node,
+                            lost,
+                            reported(site, "WRITTEN").count());
+        }
+    }
+
+    private void claimOneHolder(final Site site) {
+        final List<NodeProcess.Line> grants = reported(site, "HELD")
+                .sorted(Comparator.comparingLong(line -> line.number(0)))
+                .toList();
+        final long wrong = IntStream.range(1, grants.size())
+                .filter(i -> grants.get(i).number(0) < grants.get(i - 1).number(1)
+                        || tokenOf(grants.get(i)).compareTo(tokenOf(grants.get(i - 1))) <= 0)
+                .count();
+        report().claim(
+                        wrong == 0,
+                        "%d of %d grants overlap the one before, or have no greater token",
+                        wrong,
+                        grants.size());
+    }
+
+    private static Place tokenOf(final NodeProcess.Line grant) {
+        return new Place(grant.number(2), grant.number(3));
+    }
+}
