@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with all nodes up, with one node down, and without quorum. Requires root and Corosync's tools; the nodes have their
  * own network namespace.
  */
+@Tag("full")
 class CorosyncToolsTest {
 
     private static final int NODES = 3;

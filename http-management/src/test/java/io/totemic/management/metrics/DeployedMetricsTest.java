@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ final class DeployedMetricsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldBeAcceptedByPromtool(@TempDir final Path folder) throws Exception {
         assumeTrue(
                 Files.isExecutable(Path.of("/usr/bin/promtool")),

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ final class PekkoClusterTest {
 
     /** A planted split brain: each side removes the other. It shows that overlaps are found, and that leases work. */
     @Test
+    @Tag("full")
     void shouldRunOnlyTheSingletonWithoutLeaseTwiceInASplitBrain() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
             cluster.start();
@@ -82,6 +84,7 @@ final class PekkoClusterTest {
 
     /** Regression: the singleton and the shard region of the oldest node were never reached again. */
     @Test
+    @Tag("full")
     void shouldReachWhatHasLostItsLeaseForAMoment() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
             cluster.start();
@@ -101,6 +104,7 @@ final class PekkoClusterTest {
 
     /** Regression: a starved node came back, was granted the lease, and its resolver removed three nodes of five. */
     @Test
+    @Tag("full")
     void shouldNotLetTheResolverOfAnOutsiderAct() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
             cluster.start();

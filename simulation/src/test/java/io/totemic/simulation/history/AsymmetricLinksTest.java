@@ -17,6 +17,7 @@ import io.totemic.simulation.schedule.FaultProfile;
 import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -112,6 +113,7 @@ final class AsymmetricLinksTest {
      * checkers.
      */
     @Test
+    @Tag("full")
     void shouldComeToRestUnderAnyPatternAndHealAfterIt() {
         try (Simulation simulation = new Simulation()) {
             for (int seed = 1; seed <= 240; seed++) {

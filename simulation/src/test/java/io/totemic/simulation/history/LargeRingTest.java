@@ -12,11 +12,13 @@ import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A ring of 64 nodes forms from a cold start, loses 20 nodes at once, splits into four parts, and becomes one again.
  */
+@Tag("full")
 final class LargeRingTest {
 
     private static final int NODES = 64;

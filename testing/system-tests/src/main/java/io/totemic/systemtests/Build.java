@@ -22,6 +22,10 @@ import java.util.List;
  */
 public record Build(String name, List<String> member, boolean isCurrent) {
 
+    /** The other build has passed its checks already. */
+    private static final String ONLY_JARS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.test.skip=true"
+            + " -Dspotless.check.skip=true -Dcyclonedx.skip=true -Denforcer.skip=true -Dmaven.source.skip=true";
+
     public Build {
         member = List.copyOf(member);
     }
@@ -57,9 +61,9 @@ public record Build(String name, List<String> member, boolean isCurrent) {
     }
 
     private static String run(final List<String> command) throws IOException, InterruptedException {
-        final Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().merge("MAVEN_OPTS", ONLY_JARS, (own, more) -> own + " " + more);
+        final Process process = builder.start();
         final String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         ScenarioFailure.unless(process.waitFor() == 0, String.join(" ", command) + " failed");
         return text;

@@ -4,14 +4,22 @@
  */
 package io.totemic.systemtests;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In every build: no limits of time, which a busy machine would break. */
+@Tag("full")
 final class QuickScenariosTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"soak --rounds 1 --traces target/traces", "hostile --seconds 2", "dns --to 5 --pace 500"})
+    @ValueSource(
+            strings = {
+                "soak --rounds 1 --traces target/traces",
+                "hostile --seconds 2",
+                "dns --to 5 --pace 500",
+                "upgrade-state --from d4f8d159"
+            })
     void shouldKeepItsClaims(final String command) throws Exception {
         Scenarios.run(command);
     }

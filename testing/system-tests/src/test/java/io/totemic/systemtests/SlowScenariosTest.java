@@ -21,7 +21,9 @@ final class SlowScenariosTest {
     @ValueSource(
             strings = {
                 "first-message --tries 50 --long-tries 2",
+                "failover",
                 "flood --seconds 5",
+                "formation",
                 "full-heap --seconds 40",
                 "groups --seconds 60",
                 "hostile",
@@ -39,6 +41,7 @@ final class SlowScenariosTest {
                 "reload",
                 "restart",
                 "rolling --rounds 4",
+                "scale",
                 "soak --rounds 5 --traces target/soak-traces",
                 "soak --rounds 2 --traces target/starved-traces --starve 1",
                 "stall --seconds 30",

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The list of runs, and TLC's results for the shortest of them. */
+@Tag("full")
 class ModelRunTest {
 
     private static final Path MODELS = Path.of("../..", "docs", "tla");

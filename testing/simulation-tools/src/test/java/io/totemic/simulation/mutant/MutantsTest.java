@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ final class MutantsTest {
 
     /** Otherwise a mutant that does not compile would be noticed only when all are run, which takes half an hour. */
     @Test
+    @Tag("full")
     void shouldCompileEachMutant() throws Exception {
         final MutantCompiler compiler = new MutantCompiler(ROOT, System.getProperty("java.class.path"));
 
@@ -59,6 +61,7 @@ final class MutantsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldFindFramesDeliveredAboveAHole() throws Exception {
         final MutantOutcome outcome = outcomeOf("delivered-above-hole");
 
@@ -67,6 +70,7 @@ final class MutantsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldFindMembersKeptAfterTheyLeft() throws Exception {
         assertThat(outcomeOf("lost-members-kept").killers()).contains("V1 ViewAlgebra");
     }
@@ -130,6 +134,7 @@ final class MutantsTest {
 
     /** Without the mistakes, the scenarios of the mutants violate no property. */
     @Test
+    @Tag("full")
     void shouldViolateNothingInTheScenariosOfMutantsWithoutTheirMistakes() throws Exception {
         final Set<String> scenarios = new TreeSet<>();
         for (final Mutant mutant : Mutant.allOf(ROOT)) {

@@ -11,12 +11,14 @@ import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The page of node 1 in a real browser, while node 3 is killed and returns. It leaves pictures in {@code target/page};
  * with {@code -Dtotemic.writePages=true}, it also takes the one in the manual.
  */
+@Tag("full")
 final class PageTest {
 
     private static final long LIMIT_S = 60;
