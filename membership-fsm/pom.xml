@@ -14,6 +14,7 @@
   <properties>
     <module.name>io.totemic.membership</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <totemic.compiler.level>4</totemic.compiler.level>
   </properties>
 
   <dependencies>

@@ -12,6 +12,10 @@
   <name>Totemic simulation commands</name>
   <description>The commands of the simulator and its checkers, which are not on the class path of a node.</description>
 
+  <properties>
+    <totemic.compiler.level>4</totemic.compiler.level>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-daemon</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-tools</artifactId></dependency>

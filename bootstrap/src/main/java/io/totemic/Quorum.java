@@ -18,6 +18,7 @@ import io.totemic.quorum.core.VoteChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -46,6 +47,18 @@ public interface Quorum {
     @InternalApi
     default CompletionStage<Done> subscribeToRosters(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
         return subscribe(subscriber);
+    }
+
+    /** Passes a command to the votequorum actor, for the quorum device of this node. */
+    @InternalApi
+    default CompletionStage<Done> tell(final VoteQuorum.Command command) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("tell"));
+    }
+
+    /** The same for a command with an answer. */
+    @InternalApi
+    default <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("ask"));
     }
 
     /**

@@ -59,7 +59,8 @@ final class QuorumFacade implements Quorum {
         return tell(new VoteQuorum.SubscribeToRosters(subscriber));
     }
 
-    private CompletionStage<Done> tell(final VoteQuorum.Command command) {
+    @Override
+    public CompletionStage<Done> tell(final VoteQuorum.Command command) {
         return protocolActors.thenApply(started -> {
             started.votequorum().tell(command);
             return Done.getInstance();
@@ -119,7 +120,8 @@ final class QuorumFacade implements Quorum {
                 .thenApply(VoteQuorum.Forecast::parts);
     }
 
-    private <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
+    @Override
+    public <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
         return requests.ask("totemic-quorum-question", (started, asker) -> started.votequorum()
                 .tell(question.apply(asker)));
     }

@@ -168,7 +168,10 @@ final class ConfReader {
         final ConfigSection known = ConfigKeys.findSection(path).orElse(null);
         if (known != null) {
             final boolean isEffective = around.standing() == ConfSection.Standing.KNOWN && known.isEffective();
-            if (!isEffective && around.standing() == ConfSection.Standing.KNOWN) {
+            // The sections within that of the device are for its daemon, which reads them from cmap.
+            if (!isEffective
+                    && around.standing() == ConfSection.Standing.KNOWN
+                    && !known.parent().equals("quorum.device")) {
                 findings.notice(line, path, "the section has no effect: " + known.whyWithoutEffect());
             }
             push(line, name, isEffective ? ConfSection.Standing.KNOWN : ConfSection.Standing.WITHOUT_EFFECT);

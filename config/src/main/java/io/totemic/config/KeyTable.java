@@ -19,8 +19,8 @@ final class KeyTable {
             nodelist.node |
             quorum |
             quorum.device |
-            quorum.device.net | quorum devices are not supported in this version
-            quorum.device.heuristics | quorum devices are not supported in this version
+            quorum.device.net | corosync-qdevice reads it
+            quorum.device.heuristics | corosync-qdevice reads it
             logging |
             logging.logger_subsys |
             logging.logging_daemon |
@@ -102,7 +102,7 @@ final class KeyTable {
             expected_votes_tracking | u8 | | 0 | 0..255 | If not 0, the highest number of expected votes is stored on disk and expected after a restart.
 
             [quorum.device]
-            model | string | | | | If set, a quorum device is expected to vote. This version has no device daemon, so its votes are never cast.
+            model | string | | | | If set, a quorum device is expected to vote. corosync-qdevice casts its votes.
             votes | u32 | votes | votes of all nodes but one | 0..1000000 | Votes of the device.
             timeout | u32 | ms | 10000 | 0, 1..1000000000 | Maximum time between two polls of the device. Too small: one late poll removes its votes. Too large: the votes of a dead device still count.
             sync_timeout | u32 | ms | 30000 | 0, 1..1000000000 | Maximum time for which a membership change waits for the device. Too small: the decision is made without it. Too large: a dead device delays the decision.

@@ -158,10 +158,6 @@ final class QuorumSection {
                     "is " + device.number("votes") + " of " + expectedVotes()
                             + " expected votes, must leave at least 2 to the nodes");
         }
-        findings.notice(
-                device.line("model"),
-                "quorum.device",
-                "its votes are expected, but this version has no device daemon to cast them");
     }
 
     private void noticeFencing() {

@@ -44,13 +44,6 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
             // The node manages this file. What it contains can change.
             of(config -> config.protection().key().path(), "totem.keyfile", "totem.key"),
             of(config -> config.quorum().provider(), "quorum.provider"),
-            of(
-                    config -> config.quorum()
-                            .device()
-                            .map(device -> List.of(device.model(), device.timeoutMs(), device.syncTimeoutMs())),
-                    "quorum.device.model",
-                    "quorum.device.timeout",
-                    "quorum.device.sync_timeout"),
             of(config -> config.quorum().isFenced() ? "external" : "none", "totemic.fencing"),
             of(config -> config.system().stateDir(), "system.state_dir"),
             of(config -> config.transport().idleStrategy(), "totemic.idle_strategy"),

@@ -118,7 +118,8 @@ class ConfigEditionTest {
                 .containsExactly(
                         "c.conf: quorum.provider is no longer corosync_votequorum, which needs a restart of the node");
         assertThat(refusals("token: 1000", "token: 1000\nsecauth: off"))
-                .containsExactly("c.conf:6: totem.secauth is off, which needs a restart of the node");
+                .containsExactly("c.conf:6: totem.secauth is off, which needs a restart of all nodes: stop them"
+                        + " together, as a rolling restart loses quorum");
         assertThat(refusals("logging {", "totemic {\ncorosync_clients: no\n}\nlogging {"))
                 .containsExactly("c.conf:21: totemic.corosync_clients is no, which needs a restart of the node");
         assertThat(changes("logging {", "totemic {\ncorosync_clients: auto\n}\nlogging {"))

@@ -330,7 +330,7 @@ final class CorosyncConfParserTest {
 
         assertThat(config.notices())
                 .extracting(ConfigNotice::key)
-                .containsExactly("compatibility", "totem.tokn", "quorum.leaving_timeout", "quorum.device.net", "pload");
+                .containsExactly("compatibility", "totem.tokn", "quorum.leaving_timeout", "pload");
     }
 
     @Test

@@ -56,7 +56,6 @@ class QuorumOptionsTest {
             2 | two_node: 1; expected_votes: 3 | quorum.two_node: is disabled because expected votes are 3, not 2
             3 | auto_tie_breaker: 1 | quorum.auto_tie_breaker: is disabled
             3 | auto_tie_breaker_node: lowest | quorum.auto_tie_breaker_node: has no effect
-            3 | device { model: net } | quorum.device: its votes are expected, but this version has no device daemon
             2 | two_node: 1 | quorum.two_node: can let two parts be quorate at the same time
             4 | last_man_standing: 1 | quorum.last_man_standing: can let two parts be quorate at the same time
             4 | auto_tie_breaker: 1 | quorum.auto_tie_breaker: can let two parts be quorate at the same time

@@ -71,12 +71,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
     }
 
     private void examine(final ClusterConfig config, final Long nodeId) {
-        if (config.quorum().device().isPresent() || processes.isRunning("corosync-qdevic")) {
-            diagnosis.obstacle(
-                    "file",
-                    "the cluster has a quorum device, whose vote would be missing: corosync-qdevice is not served",
-                    "remove the device (pcs quorum device remove), and add a node instead");
-        }
+
         examineKey(config);
         try {
             final LocalNode local = LocalNode.of(file.toString(), config);

@@ -45,17 +45,22 @@ public record QuorumStatusView(
 
     /**
      * One part of a split. {@code afterWindow} is the decision after {@code last_man_standing_window}; omitted if no
-     * such window would be started.
+     * such window would be started. {@code withDevice} is the decision if the quorum device chooses this part.
      */
-    @JsonPropertyOrder({"nodes", "verdict", "afterWindow"})
+    @JsonPropertyOrder({"nodes", "verdict", "afterWindow", "withDevice"})
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Part(List<Long> nodes, VerdictView verdict, VerdictView afterWindow) {
+    public record Part(List<Long> nodes, VerdictView verdict, VerdictView afterWindow, VerdictView withDevice) {
+
+        public Part(final List<Long> nodes, final VerdictView verdict, final VerdictView afterWindow) {
+            this(nodes, verdict, afterWindow, null);
+        }
 
         static Part of(final PartitionForecast part) {
             return new Part(
                     numbers(part.nodes()),
                     VerdictView.of(part.atOnce()),
-                    part.afterWindow().map(VerdictView::of).orElse(null));
+                    part.afterWindow().map(VerdictView::of).orElse(null),
+                    part.withDevice().map(VerdictView::of).orElse(null));
         }
     }
 

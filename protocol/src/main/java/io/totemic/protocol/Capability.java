@@ -43,6 +43,9 @@ public enum Capability {
     /** Members tell each other the {@code config_version} of their files. */
     CONFIG_VERSIONS(8),
 
+    /** Quorum devices vote, each time for one ring, and can be removed while the ring runs. */
+    QUORUM_DEVICES(9),
+
     /** Replicas apply no request that is delivered while they agree, so that its sender can keep an order. */
     ORDERED_REQUESTS(10),
 

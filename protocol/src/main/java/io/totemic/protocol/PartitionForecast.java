@@ -12,5 +12,18 @@ import java.util.Optional;
  * @param nodes of the part
  * @param atOnce the decision when the part has become a configuration
  * @param afterWindow the decision after last_man_standing_window; empty if no window would run
+ * @param withDevice the decision if the quorum device chooses this part, whereas {@code atOnce} is without its votes;
+ *     empty if there is no device
  */
-public record PartitionForecast(NodeSet nodes, QuorumExplanation atOnce, Optional<QuorumExplanation> afterWindow) {}
+public record PartitionForecast(
+        NodeSet nodes,
+        QuorumExplanation atOnce,
+        Optional<QuorumExplanation> afterWindow,
+        Optional<QuorumExplanation> withDevice) {
+
+    /** A forecast for a cluster without a quorum device. */
+    public PartitionForecast(
+            final NodeSet nodes, final QuorumExplanation atOnce, final Optional<QuorumExplanation> afterWindow) {
+        this(nodes, atOnce, afterWindow, Optional.empty());
+    }
+}

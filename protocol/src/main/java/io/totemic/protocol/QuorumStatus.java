@@ -21,6 +21,7 @@ import java.util.Set;
  * @param modes the options that are enabled on this node
  * @param roster the identity and the nodes of the cluster
  * @param notices for the operator: where this node counts by something other than its file, and what to do
+ * @param device the quorum device; each node has flags that say whether it votes there
  */
 public record QuorumStatus(
         QuorumVerdict verdict,
@@ -30,7 +31,18 @@ public record QuorumStatus(
         List<Node> nodes,
         Set<Mode> modes,
         AgreedRoster roster,
-        List<String> notices) {
+        List<String> notices,
+        Device device) {
+
+    /**
+     * The quorum device.
+     *
+     * @param name empty unless it is registered on this node
+     * @param votes its votes, whether it casts them or not; 0 if there is no device
+     */
+    public record Device(String name, int votes) {
+        public static final Device NONE = new Device("", 0);
+    }
 
     /** Quorum options. Source: votequorum(5). */
     public enum Mode {
@@ -132,11 +144,11 @@ public record QuorumStatus(
             final QuorumExplanation explanation,
             final List<Node> nodes,
             final Set<Mode> modes) {
-        this(verdict, ringId, members, explanation, nodes, modes, AgreedRoster.NONE, List.of());
+        this(verdict, ringId, members, explanation, nodes, modes, AgreedRoster.NONE, List.of(), Device.NONE);
     }
 
     /** This status, with the decision pending until the next configuration is synchronised. */
     public QuorumStatus pending() {
-        return new QuorumStatus(verdict.pending(), ringId, members, explanation, nodes, modes, roster, notices);
+        return new QuorumStatus(verdict.pending(), ringId, members, explanation, nodes, modes, roster, notices, device);
     }
 }

@@ -12,6 +12,7 @@ import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.quorum.core.DeviceRefusal;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
@@ -20,6 +21,7 @@ import io.totemic.totem.HolderCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -122,10 +124,7 @@ public final class VoteQuorum {
      */
     public record AnnounceLeave(ActorRef<Done> replyTo) implements Command {}
 
-    /**
-     * Commands of a quorum device on this node, answered with {@link DeviceAnswer}. Nothing sends them yet: they are
-     * for a client of Corosync's {@code qnetd}.
-     */
+    /** Commands of a quorum device on this node. Each is answered when it has taken effect here. */
     public sealed interface DeviceCommand extends Command {
         ActorRef<DeviceAnswer> replyTo();
     }
@@ -134,8 +133,26 @@ public final class VoteQuorum {
      * The reply to a {@link DeviceCommand}.
      *
      * @param refusal why the command was rejected; empty if it was executed
+     * @param cause the same for programs
      */
-    public record DeviceAnswer(String refusal) {}
+    public record DeviceAnswer(String refusal, Optional<DeviceRefusal> cause) {
+
+        public DeviceAnswer(final String refusal) {
+            this(refusal, Optional.empty());
+        }
+    }
+
+    /** Gives the device another name. */
+    @InternalApi
+    public record RenameDevice(String name, String newName, ActorRef<DeviceAnswer> replyTo) implements DeviceCommand {}
+
+    /** Sends {@code subscriber} the current ring and each later one, until the subscriber terminates. */
+    @InternalApi
+    public record SubscribeToRings(ActorRef<RingBegun> subscriber) implements Command {}
+
+    /** A ring has begun. Its quorum decision waits until the device has polled with its id. */
+    @InternalApi
+    public record RingBegun(RingId ringId, NodeSet members) implements ProtocolMessage {}
 
     /** Registers the device. */
     public record RegisterDevice(String name, ActorRef<DeviceAnswer> replyTo) implements DeviceCommand {}
@@ -151,7 +168,7 @@ public final class VoteQuorum {
     public record DeviceMasterWins(String name, boolean isAllowed, ActorRef<DeviceAnswer> replyTo)
             implements DeviceCommand {}
 
-    record SubscriberEnded(ActorRef<VerdictChanged> subscriber) implements Command {}
+    record SubscriberEnded(ActorRef<?> subscriber) implements Command {}
 
     record DeadlinesDue(long nowNs) implements Command {}
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum;
 
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
@@ -17,6 +18,7 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
+import io.totemic.quorum.core.DeviceRefusal;
 import io.totemic.quorum.core.LeaseStart;
 import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.NodeMemory;
@@ -72,6 +74,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private final List<ActorRef<VoteQuorum.VerdictChanged>> subscribers = new ArrayList<>();
     private final Map<Integer, ActorRef<VoteChange>> tickets = new HashMap<>();
     private final Set<ActorRef<VoteQuorum.VerdictChanged>> rosterSubscribers = new LinkedHashSet<>();
+    private final Set<ActorRef<VoteQuorum.RingBegun>> ringSubscribers = new LinkedHashSet<>();
+    /** At most one for each connection of a device. */
+    private final List<ActorRef<VoteQuorum.DeviceAnswer>> deviceCallers = new ArrayList<>();
+
+    private VoteQuorum.RingBegun ring;
     private QuorumStatus lastCount;
     private int lastTicket;
     private ActorRef<BarrierCommand> barrier;
@@ -204,6 +211,15 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 .onMessage(VoteQuorum.SubscriberEnded.class, m -> {
                     subscribers.remove(m.subscriber());
                     rosterSubscribers.remove(m.subscriber());
+                    ringSubscribers.remove(m.subscriber());
+                    return this;
+                })
+                .onMessage(VoteQuorum.SubscribeToRings.class, m -> {
+                    ringSubscribers.add(m.subscriber());
+                    getContext().watchWith(m.subscriber(), new VoteQuorum.SubscriberEnded(m.subscriber()));
+                    if (ring != null) {
+                        m.subscriber().tell(ring);
+                    }
                     return this;
                 })
                 .onMessage(VoteQuorum.Wire.class, m -> {
@@ -235,6 +251,10 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
 
     private Behavior<ProtocolMessage> applied() {
         effects.drainTo(effect -> effect.applyTo(this));
+        if (core.isDeviceInForce()) {
+            deviceCallers.forEach(caller -> caller.tell(new VoteQuorum.DeviceAnswer("")));
+            deviceCallers.clear();
+        }
         alarm.set(core.deadlineNs());
         return this;
     }
@@ -255,6 +275,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 tell(new VoteQuorum.VerdictChanged(core.status()));
             }
             core.onConfiguration(regular, time.nowNs(), effects);
+            ring = new VoteQuorum.RingBegun(regular.ringId(), regular.members());
+            ringSubscribers.forEach(subscriber -> subscriber.tell(ring));
         }
         return applied();
     }
@@ -268,18 +290,24 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     }
 
     private Behavior<ProtocolMessage> onDevice(final VoteQuorum.DeviceCommand command) {
-        final String refusal;
+        final DeviceRefusal refusal;
         if (command instanceof VoteQuorum.RegisterDevice m) {
             refusal = core.onDeviceRegistered(m.name(), effects);
         } else if (command instanceof VoteQuorum.UnregisterDevice m) {
             refusal = core.onDeviceUnregistered(m.name(), effects);
         } else if (command instanceof VoteQuorum.PollDevice m) {
             refusal = core.onDevicePolled(m.name(), m.isCast(), m.ringId(), time.nowNs(), effects);
+        } else if (command instanceof VoteQuorum.RenameDevice m) {
+            refusal = core.onDeviceRenamed(m.name(), m.newName(), effects);
         } else {
             final VoteQuorum.DeviceMasterWins m = (VoteQuorum.DeviceMasterWins) command;
             refusal = core.onDeviceMasterWins(m.name(), m.isAllowed(), effects);
         }
-        command.replyTo().tell(new VoteQuorum.DeviceAnswer(refusal == null ? "" : refusal));
+        if (refusal == null) {
+            deviceCallers.add(command.replyTo());
+        } else {
+            command.replyTo().tell(new VoteQuorum.DeviceAnswer(refusal.sentence(), Optional.of(refusal)));
+        }
         return applied();
     }
 
@@ -303,7 +331,10 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 status.members(),
                 status.explanation(),
                 status.nodes(),
-                status.modes());
+                status.modes(),
+                AgreedRoster.NONE,
+                List.of(),
+                status.device());
         final boolean isNews = !count.equals(lastCount) || isPrimary != wasPrimary;
         lastCount = count;
         rosterSubscribers.forEach(subscriber -> subscriber.tell(new VoteQuorum.VerdictChanged(status)));
@@ -327,7 +358,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
 
     /** Returns whether the ring is primary. */
     private boolean updateLease(final QuorumStatus status) {
-        final PrimaryRule rule = LeaseStart.ruleOf(core.countedBy(), lease.isFenced());
+        final PrimaryRule rule = LeaseStart.ruleOf(
+                core.countedBy(), lease.isFenced(), status.device().votes());
         final boolean isPrimary = rule.isPrimary(status.members(), status.verdict());
         if (!isPrimary) {
             lease.quorate(false);

@@ -99,6 +99,8 @@ class VoteQuorumActorTest {
                 new VoteQuorum.GetStatus(asker.getRef()),
                 new VoteQuorum.Subscribe(subscriber.getRef()),
                 new VoteQuorum.SubscribeToRosters(subscriber.getRef()),
+                new VoteQuorum.SubscribeToRings(
+                        TestInbox.<VoteQuorum.RingBegun>create().getRef()),
                 new VoteQuorum.SubscriberEnded(subscriber.getRef()),
                 new VoteQuorum.SetExpectedVotes(2, operator.getRef()),
                 new VoteQuorum.SetVotes(OTHER, 1, operator.getRef()),
@@ -119,6 +121,7 @@ class VoteQuorumActorTest {
                 new VoteQuorum.RegisterDevice("witness", device.getRef()),
                 new VoteQuorum.PollDevice("witness", true, RING, device.getRef()),
                 new VoteQuorum.DeviceMasterWins("witness", true, device.getRef()),
+                new VoteQuorum.RenameDevice("witness", "witness", device.getRef()),
                 new VoteQuorum.UnregisterDevice("witness", device.getRef())));
         assertThat(messages.stream().map(Object::getClass).toList())
                 .as("an example of each message")

@@ -23,6 +23,8 @@ final class SimulatedConfig {
     /** Time for pending messages, which are delivered at a few hundred frames per second. */
     private static final long DRAIN_NS = 3_000_000_000L;
 
+    private static final String DEVICE = Scenario.QUORUM + "device.";
+
     private SimulatedConfig() {}
 
     static String corosyncConf(final Scenario scenario) {
@@ -49,7 +51,9 @@ final class SimulatedConfig {
                     provider: corosync_votequorum
                 """);
         totem.forEach((key, value) -> {
-            if (key.startsWith(Scenario.QUORUM)) {
+            if (key.startsWith(DEVICE)) {
+                text.append("device {\nmodel: net\n%s: %s\n}\n".formatted(key.substring(DEVICE.length()), value));
+            } else if (key.startsWith(Scenario.QUORUM)) {
                 text.append(key.substring(Scenario.QUORUM.length()))
                         .append(": ")
                         .append(value.replace(',', ' '))

@@ -65,10 +65,11 @@ export class Split {
 
 function forecast(part) {
   const isQuorate = part.verdict.quorate;
+  const [condition, other] = part.withDevice
+    ? ["If the quorum device chooses this part", part.withDevice]
+    : ["After the window of last_man_standing", part.afterWindow];
   const later =
-    part.afterWindow && part.afterWindow.quorate !== isQuorate
-      ? html("p", {class: "later"}, `After the window of last_man_standing: ${part.afterWindow.explanation}.`)
-      : null;
+    other && other.quorate !== isQuorate ? html("p", {class: "later"}, `${condition}: ${other.explanation}.`) : null;
   return html(
     "article",
     {class: isQuorate ? "part keeps" : "part loses"},

@@ -68,11 +68,13 @@ final class QuorumTool implements Tool {
             return changes.setExpectedVotes(set.votes())
                     .thenApply(result -> answer(result, "Unable to set expected votes"));
         }
-        return CompletableFuture.completedFuture(
-                request instanceof QuorumRequest.Show show
-                        ? report(news.status(), show)
-                        // No device can be registered by clients, so there is none to be removed.
-                        : ToolAnswer.of(""));
+        if (request instanceof QuorumRequest.Show show) {
+            return CompletableFuture.completedFuture(report(news.status(), show));
+        }
+        final String name = news.status().device().name();
+        return node.quorum()
+                .<VoteQuorum.DeviceAnswer>ask(replyTo -> new VoteQuorum.UnregisterDevice(name, replyTo))
+                .thenApply(answer -> ToolAnswer.of(""));
     }
 
     @Override

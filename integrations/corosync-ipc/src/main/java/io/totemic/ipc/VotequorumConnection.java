@@ -24,6 +24,7 @@ final class VotequorumConnection extends ClientConnection {
     private final TotemicNode node;
     private final VoteChanges changes;
     private final QuorumNews news = new QuorumNews();
+    private VoteQuorum.RingBegun ring;
     private boolean isTracking;
     private long context;
 
@@ -36,6 +37,7 @@ final class VotequorumConnection extends ClientConnection {
         super(context, channel);
         this.node = node;
         changes = new VoteChanges(node);
+        node.quorum().tell(new VoteQuorum.SubscribeToRings(context.getSelf().narrow()));
         node.quorum().subscribe(context.getSelf().narrow());
     }
 
@@ -47,6 +49,18 @@ final class VotequorumConnection extends ClientConnection {
                     }
                     return serve();
                 })
+                .onMessage(VoteQuorum.RingBegun.class, begun -> {
+                    // Before the decision, which waits for the device to poll with this ring id.
+                    ring = begun;
+                    if (isTracking) {
+                        notifyMembers();
+                    }
+                    return serve();
+                })
+                .onMessage(VoteQuorum.DeviceAnswer.class, answer -> {
+                    respond(VotequorumMessages.done(DeviceCalls.errorOf(answer)));
+                    return serve();
+                })
                 .onMessage(ClientError.class, result -> {
                     respond(VotequorumMessages.done(result));
                     return serve();
@@ -54,9 +68,7 @@ final class VotequorumConnection extends ClientConnection {
     }
 
     private void notifyChanges() {
-        if (news.isNewRing()) {
-            notifyMembers();
-        }
+
         if (news.isExpectationChanged()) {
             channel()
                     .tell(VotequorumMessages.expectedVotes(
@@ -69,7 +81,7 @@ final class VotequorumConnection extends ClientConnection {
 
     @Override
     boolean isWaiting() {
-        return news.isEmpty();
+        return news.isEmpty() || ring == null;
     }
 
     @Override
@@ -95,7 +107,10 @@ final class VotequorumConnection extends ClientConnection {
                 respond(VotequorumMessages.done(isTracking ? ClientError.OK : ClientError.NOT_EXIST));
                 isTracking = false;
             }
-            default -> respond(VotequorumMessages.done(ClientError.NOT_SUPPORTED));
+            default ->
+                DeviceCalls.commandOf(request, getContext().getSelf().narrow())
+                        .ifPresentOrElse(
+                                node.quorum()::tell, () -> respond(VotequorumMessages.done(ClientError.MESSAGE_ERROR)));
         }
     }
 
@@ -117,9 +132,7 @@ final class VotequorumConnection extends ClientConnection {
     }
 
     private void notifyMembers() {
-        channel()
-                .tell(VotequorumMessages.members(
-                        context, news.status().ringId(), news.status().members()));
+        channel().tell(VotequorumMessages.members(context, ring.ringId(), ring.members()));
     }
 
     private void notifyQuorum() {

@@ -51,6 +51,10 @@ final class Consensus {
                 own.onWindowExpired(expired.window());
             } else if (own != null && message instanceof QuorumMessage.ModesChanged change) {
                 own.onModesChanged(change);
+            } else if (own != null && message instanceof QuorumMessage.DeviceReport report) {
+                tallies.values().forEach(tally -> tally.countDeviceWith(report.votes()));
+                final NodeInfo info = own.nodeInfo().withDevice(report.flags());
+                tallies.values().forEach(tally -> tally.onNodeInfo(sender, info));
             }
         }
         settle();
@@ -132,6 +136,14 @@ final class Consensus {
      * members now. Does not change any state.
      */
     PartitionForecast whatIf(final NodeSet part, final VoteQuorumSettings settings) {
+        final PartitionForecast alone = forecast(part, settings, 0);
+        return new PartitionForecast(
+                part, alone.atOnce(), alone.afterWindow(), settings.device().map(device -> forecast(
+                                part, settings, NodeFlags.DEVICE_CAST_VOTE)
+                        .atOnce()));
+    }
+
+    private PartitionForecast forecast(final NodeSet part, final VoteQuorumSettings settings, final int vote) {
         final TreeMap<NodeId, VoteTally> copies = new TreeMap<>();
         final TreeMap<NodeId, List<NodeInfo>> said = new TreeMap<>();
         for (final NodeId node : part) {
@@ -144,7 +156,10 @@ final class Consensus {
                 copy.closeWindow();
             }
             copies.put(node, copy);
-            said.put(node, List.of(copy.nodeInfo(), copy.deviceInfo()));
+            final NodeInfo info = copy.nodeInfo();
+            said.put(
+                    node,
+                    List.of(info.withDevice((info.flags() & ~NodeFlags.DEVICE_CAST_VOTE) | vote), copy.deviceInfo()));
         }
         final Consensus supposed = new Consensus(copies);
         supposed.synchronise(said);

@@ -24,8 +24,8 @@ public final class LeaseStart {
     private RingId ring;
     private long startNs;
 
-    /** The rule for the settings by which votes are counted now. */
-    public static PrimaryRule ruleOf(final VoteQuorumSettings settings, final boolean isFenced) {
+    /** The rule for the settings by which votes are counted now. Other members may have a device that these lack. */
+    public static PrimaryRule ruleOf(final VoteQuorumSettings settings, final boolean isFenced, final int deviceVotes) {
         final TallyModes modes = settings.modes();
         final long listed =
                 settings.votes().values().stream().mapToLong(Integer::longValue).sum();
@@ -35,7 +35,9 @@ public final class LeaseStart {
         } else if (!settings.hasProvider() || modes.isLastManStanding() || settings.expectedVotes() < listed) {
             trust = PrimaryRule.Trust.NOTHING;
         } else {
-            trust = settings.device().isPresent() ? PrimaryRule.Trust.EXPECTED_VOTES : PrimaryRule.Trust.COUNTED_VOTES;
+            trust = settings.device().isPresent() || deviceVotes > 0
+                    ? PrimaryRule.Trust.EXPECTED_VOTES
+                    : PrimaryRule.Trust.COUNTED_VOTES;
         }
         return new PrimaryRule(settings.votes(), modes.tieBreaker(), trust);
     }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * reconfigure (node u32 at 16, value u32, parameter u8; padding, in which we write a ticket u32 at 28). Functions of
  * our own: 64 state of a vote count, 65 window expired, 66 modes changed, 67 what a node knows of the roster, 68 the
  * roster that it wants, 69 its promise to follow a roster, 70 its claim to a cluster, 71 that it has stored an
- * identity.
+ * identity, 72 the state of its quorum device.
  */
 final class QuorumCodec {
 
@@ -43,6 +43,7 @@ final class QuorumCodec {
     private static final int ROSTER_PLEDGED = VOTEQUORUM + 69;
     private static final int CLAIM = VOTEQUORUM + 70;
     private static final int IDENTITY_STORED = VOTEQUORUM + 71;
+    private static final int DEVICE_REPORT = VOTEQUORUM + 72;
 
     private static final int TWO_NODE = 1;
     private static final int WAIT_FOR_ALL = 2;
@@ -109,6 +110,14 @@ final class QuorumCodec {
         if (message instanceof QuorumMessage.IdentityStored stored) {
             final byte[] whole = new byte[HEADER_BYTES + 8];
             begin(whole, IDENTITY_STORED).putLong(stored.ringSeq());
+            return whole;
+        }
+        if (message instanceof QuorumMessage.DeviceReport report) {
+            final byte[] whole = new byte[HEADER_BYTES + 16];
+            begin(whole, DEVICE_REPORT)
+                    .putLong(report.ringSeq())
+                    .putInt(report.flags())
+                    .putInt(report.votes());
             return whole;
         }
         return encodeState((TallyState) message);
@@ -200,6 +209,7 @@ final class QuorumCodec {
                     ROSTER_WANTED,
                     ROSTER_PLEDGED,
                     CLAIM,
+                    DEVICE_REPORT,
                     IDENTITY_STORED -> true;
             default -> false;
         };
@@ -229,6 +239,7 @@ final class QuorumCodec {
                         case ROSTER_WANTED -> rosterWanted(bytes);
                         case CLAIM -> RosterCodec.getClaim(bytes);
                         case IDENTITY_STORED -> new QuorumMessage.IdentityStored(bytes.getLong());
+                        case DEVICE_REPORT -> deviceReport(bytes);
                         case ROSTER_PLEDGED -> new QuorumMessage.RosterPledged(bytes.getLong(), bytes.getLong());
                         default -> null;
                     };
@@ -236,6 +247,11 @@ final class QuorumCodec {
         } catch (final BufferUnderflowException e) {
             return null;
         }
+    }
+
+    private static QuorumMessage.DeviceReport deviceReport(final ByteBuffer bytes) {
+        final var report = new QuorumMessage.DeviceReport(bytes.getLong(), bytes.getInt(), bytes.getInt());
+        return areVotes(report.votes()) ? report : null;
     }
 
     private static NodeInfo nodeInfo(final NodeId sender, final ByteBuffer bytes) {

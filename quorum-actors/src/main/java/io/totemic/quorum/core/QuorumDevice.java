@@ -4,6 +4,8 @@
  */
 package io.totemic.quorum.core;
 
+import java.util.Optional;
+
 /**
  * The state of the quorum device of this node: whether it is registered, alive (it polls in time) and casting its
  * votes. Times in ns.
@@ -14,23 +16,33 @@ final class QuorumDevice {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final DeviceSettings settings;
+    private DeviceSettings settings = new DeviceSettings(0, NEVER / 4, NEVER / 4);
     private String name;
     private int flags;
     private long deadlineNs = NEVER;
     private boolean isAwaited;
 
-    QuorumDevice(final DeviceSettings settings) {
-        this.settings = settings;
+    /** A device that is no longer configured has no votes. It may poll until its daemon is stopped. */
+    void configure(final Optional<DeviceSettings> configured) {
+        settings = configured.orElse(new DeviceSettings(0, settings.timeoutNs(), settings.syncTimeoutNs()));
+    }
+
+    /** Gives the device another name. Returns why this was rejected; null if it was accepted. */
+    DeviceRefusal rename(final String oldName, final String newName) {
+        final DeviceRefusal wrong = wrongName(oldName);
+        if (wrong == null) {
+            name = newName;
+        }
+        return wrong;
     }
 
     /**
      * Registers a device. Returns why it was rejected; null if it was accepted. Registering the same name again has no
      * effect.
      */
-    String register(final String newName) {
+    DeviceRefusal register(final String newName) {
         if (isRegistered() && !newName.equals(name)) {
-            return "quorum device " + name + " is already registered on this node";
+            return DeviceRefusal.ALREADY_REGISTERED;
         }
         name = newName;
         flags |= NodeFlags.DEVICE_REGISTERED;
@@ -38,8 +50,8 @@ final class QuorumDevice {
     }
 
     /** Unregisters the device. Returns why this was rejected; null if it was accepted. */
-    String unregister(final String oldName) {
-        final String wrong = wrongName(oldName);
+    DeviceRefusal unregister(final String oldName) {
+        final DeviceRefusal wrong = wrongName(oldName);
         if (wrong == null) {
             name = null;
             flags = 0;
@@ -53,8 +65,8 @@ final class QuorumDevice {
      * Records a poll of the device and whether it casts its votes. Returns why the poll was rejected; null if it was
      * accepted.
      */
-    String poll(final String polledName, final boolean isCast, final long nowNs) {
-        final String wrong = wrongName(polledName);
+    DeviceRefusal poll(final String polledName, final boolean isCast, final long nowNs) {
+        final DeviceRefusal wrong = wrongName(polledName);
         if (wrong == null) {
             flags |= NodeFlags.DEVICE_ALIVE;
             set(NodeFlags.DEVICE_CAST_VOTE, isCast);
@@ -68,8 +80,8 @@ final class QuorumDevice {
      * Sets whether the node for which the device votes may remain quorate without a majority. Returns why this was
      * rejected; null if it was accepted.
      */
-    String masterWins(final String askingName, final boolean isAllowed) {
-        final String wrong = wrongName(askingName);
+    DeviceRefusal masterWins(final String askingName, final boolean isAllowed) {
+        final DeviceRefusal wrong = wrongName(askingName);
         if (wrong == null) {
             set(NodeFlags.DEVICE_MASTER_WINS, isAllowed);
         }
@@ -78,7 +90,9 @@ final class QuorumDevice {
 
     /** A configuration begins. If the device is alive, it must poll again, and the synchronisation waits for it. */
     void beginSync(final long nowNs) {
-        isAwaited = isRegistered() && (flags & NodeFlags.DEVICE_ALIVE) != 0;
+        isAwaited = settings.votes() > 0 && (flags & NodeFlags.DEVICE_ALIVE) != 0;
+        // A vote is for one ring.
+        set(NodeFlags.DEVICE_CAST_VOTE, false);
         if (isAwaited) {
             deadlineNs = nowNs + settings.syncTimeoutNs();
         }
@@ -95,11 +109,11 @@ final class QuorumDevice {
         return true;
     }
 
-    private String wrongName(final String given) {
+    private DeviceRefusal wrongName(final String given) {
         if (!isRegistered()) {
-            return "no quorum device is registered on this node";
+            return DeviceRefusal.NOT_REGISTERED;
         }
-        return given.equals(name) ? null : "quorum device " + name + " is registered on this node, not " + given;
+        return given.equals(name) ? null : DeviceRefusal.WRONG_NAME;
     }
 
     private void set(final int flag, final boolean isSet) {
@@ -112,6 +126,15 @@ final class QuorumDevice {
 
     boolean isAwaited() {
         return isAwaited;
+    }
+
+    int votes() {
+        return settings.votes();
+    }
+
+    /** Empty unless it is registered. */
+    String name() {
+        return name == null ? "" : name;
     }
 
     int flags() {

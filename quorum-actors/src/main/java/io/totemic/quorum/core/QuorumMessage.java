@@ -19,6 +19,7 @@ public sealed interface QuorumMessage
                 QuorumMessage.RosterPledged,
                 QuorumMessage.Claim,
                 QuorumMessage.IdentityStored,
+                QuorumMessage.DeviceReport,
                 RosterRecord,
                 TallyState {
 
@@ -87,4 +88,12 @@ public sealed interface QuorumMessage
 
     /** The sender has stored the identity that the ring with this sequence proposes. */
     record IdentityStored(long ringSeq) implements QuorumMessage {}
+
+    /**
+     * The state of the sender's quorum device. It holds for one ring only, since a message may outlive its ring.
+     *
+     * @param flags those of {@link NodeFlags} that concern the device
+     * @param votes of the device by the sender's file; 0 if that has none
+     */
+    record DeviceReport(long ringSeq, int flags, int votes) implements QuorumMessage {}
 }

@@ -6,6 +6,7 @@ package io.totemic.quorum.core;
 
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The votequorum service of one node. It maintains the vote counts of all members of its configuration, so that all
@@ -42,7 +42,10 @@ public final class RingTally {
     private VoteQuorumSettings settings;
     private final RosterAgreement rosters;
     private VoteTally own;
-    private QuorumDevice device;
+    private final QuorumDevice device = new QuorumDevice();
+    /** Null unless the members of this ring count the votes of devices. */
+    private DeviceReports deviceReports;
+
     private boolean isCounting;
     private NodeSet members = NodeSet.EMPTY;
     private RingId ringId;
@@ -76,7 +79,7 @@ public final class RingTally {
         rosters = new RosterAgreement(self, memory, configured.roster());
         own = VoteTally.starting(settings);
         trackedVotes = settings.trackedVotes();
-        device = new QuorumDevice(settings.device().orElse(new DeviceSettings(0, NEVER / 4, NEVER / 4)));
+        device.configure(settings.device());
         status = settings.hasProvider()
                 ? statusOf(QuorumExplanation.uncounted(Rule.NOTHING_COUNTED)).pending()
                 : statusOf(QuorumExplanation.uncounted(Rule.NO_PROVIDER));
@@ -109,6 +112,9 @@ public final class RingTally {
             openWindow = own.window();
             windowDeadlineNs = nowNs + settings.windowNs();
         }
+        deviceReports = settings.hasProvider() && capabilities.has(Capability.QUORUM_DEVICES)
+                ? new DeviceReports(self, ringId.seq())
+                : null;
         device.beginSync(nowNs);
         contributeWhenReady(out);
     }
@@ -118,19 +124,19 @@ public final class RingTally {
             return;
         }
         isContributionDue = false;
-        final byte[] contribution = settings.hasProvider()
-                ? QuorumCodec.encode(Stream.concat(
-                                Stream.of(own.state(), nodeInfo(), own.deviceInfo()),
-                                rosters.contribution(capabilities).stream())
-                        .toList())
-                : new byte[0];
-        out.add(new QuorumEffect.Contribute(ringId, contribution));
+        final List<QuorumMessage> messages = new ArrayList<>();
+        if (settings.hasProvider()) {
+            messages.addAll(List.of(own.state(), nodeInfo(), own.deviceInfo()));
+            messages.addAll(rosters.contribution(capabilities));
+        }
+        if (deviceReports != null) {
+            messages.addAll(deviceReports.contribution(device));
+        }
+        out.add(new QuorumEffect.Contribute(ringId, QuorumCodec.encode(messages)));
     }
 
     private NodeInfo nodeInfo() {
-        final NodeInfo info = own.nodeInfo();
-        return new NodeInfo(
-                self, info.votes(), info.expectedVotes(), (info.flags() & ~NodeFlags.DEVICE) | device.flags());
+        return own.nodeInfo().withDevice(deviceReports == null ? 0 : device.flags());
     }
 
     /** The synchronisation is complete: the contributions of all members have arrived. */
@@ -150,6 +156,10 @@ public final class RingTally {
             rosters.synchronise(ringId.seq(), tallies, said, out);
             isCounting = true;
             followRoster();
+            if (deviceReports != null) {
+                said.forEach(deviceReports::onContribution);
+            }
+            reportDevice(out);
         }
         track(out);
         final QuorumStatus decided = decided();
@@ -171,12 +181,18 @@ public final class RingTally {
                 refuse(said.sender(), message, "the configuration changed before the request was ordered", out);
             } else if (message instanceof QuorumMessage.Reconfigure change) {
                 onReconfigure(said.sender(), change, out);
+            } else if (message instanceof QuorumMessage.DeviceReport report) {
+                Optional.ofNullable(deviceReports)
+                        .flatMap(reports -> reports.onDelivered(said.sender(), report))
+                        .ifPresentOrElse(
+                                counted -> rosters.onMessage(said.sender(), counted, out), () -> droppedMessages++);
             } else {
                 rosters.onMessage(said.sender(), message, out);
             }
         }
         if (isSynchronised) {
             followRoster();
+            reportDevice(out);
             track(out);
             final QuorumStatus now = decided();
             if (!isSuspended && !now.equals(status)) {
@@ -271,13 +287,15 @@ public final class RingTally {
         if (changed.hasProvider() != settings.hasProvider()) {
             return "quorum.provider cannot be changed while the node runs";
         }
-        final int deviceVotesBefore = deviceVotes();
+        final int deviceVotesBefore = device.votes();
+        device.configure(changed.device());
+        reportDevice(out);
         settings = rosters.isAgreed() ? changed.with(rosters.agreed()) : changed;
         if (settings.hasProvider()) {
             rosters.want(changed.roster());
             submit(new QuorumMessage.RosterWanted(changed.roster()), out);
-            if (deviceVotes() != deviceVotesBefore) {
-                submit(new NodeInfo(null, deviceVotes(), changed.expectedVotes(), 0), out);
+            if (deviceReports == null && device.votes() != deviceVotesBefore) {
+                submit(new NodeInfo(null, device.votes(), changed.expectedVotes(), 0), out);
             }
         }
         return null;
@@ -310,10 +328,6 @@ public final class RingTally {
         }
     }
 
-    private int deviceVotes() {
-        return settings.device().map(DeviceSettings::votes).orElse(0);
-    }
-
     /** Announces that this node leaves, if allow_downscale is set. Returns whether it was announced. */
     public boolean onLeave(final Effects<QuorumEffect> out) {
         if (!settings.hasProvider() || !own.modes().allowsDownscale() || isSuspended) {
@@ -329,16 +343,16 @@ public final class RingTally {
      *
      * @return why the device was rejected; null if it was accepted
      */
-    public String onDeviceRegistered(final String name, final Effects<QuorumEffect> out) {
+    public DeviceRefusal onDeviceRegistered(final String name, final Effects<QuorumEffect> out) {
         if (settings.device().isEmpty()) {
-            return "quorum.device is not configured";
+            return DeviceRefusal.NOT_CONFIGURED;
         }
         return received(device.register(name), out);
     }
 
     /** Unregisters the device. Returns why this was rejected; null if it was accepted. */
-    public String onDeviceUnregistered(final String name, final Effects<QuorumEffect> out) {
-        final String wrong = received(device.unregister(name), out);
+    public DeviceRefusal onDeviceUnregistered(final String name, final Effects<QuorumEffect> out) {
+        final DeviceRefusal wrong = received(device.unregister(name), out);
         contributeWhenReady(out);
         return wrong;
     }
@@ -348,16 +362,16 @@ public final class RingTally {
      *
      * @return why the poll was rejected; null if it was accepted
      */
-    public String onDevicePolled(
+    public DeviceRefusal onDevicePolled(
             final String name,
             final boolean isCast,
             final RingId ring,
             final long nowNs,
             final Effects<QuorumEffect> out) {
         if (!ring.equals(ringId)) {
-            return "the ring is " + ringId + ", not " + ring;
+            return DeviceRefusal.WRONG_RING;
         }
-        final String wrong = received(device.poll(name, isCast, nowNs), out);
+        final DeviceRefusal wrong = received(device.poll(name, isCast, nowNs), out);
         contributeWhenReady(out);
         return wrong;
     }
@@ -366,16 +380,35 @@ public final class RingTally {
      * Sets whether the node for which the device votes may remain quorate without a majority. Returns why this was
      * rejected; null if it was accepted.
      */
-    public String onDeviceMasterWins(final String name, final boolean isAllowed, final Effects<QuorumEffect> out) {
+    public DeviceRefusal onDeviceMasterWins(
+            final String name, final boolean isAllowed, final Effects<QuorumEffect> out) {
         return received(device.masterWins(name, isAllowed), out);
     }
 
-    private String received(final String wrong, final Effects<QuorumEffect> out) {
-        final NodeEntry entry = own.nodes().get(self);
-        if (wrong == null && isSynchronised && (entry.flags() & NodeFlags.DEVICE) != device.flags()) {
-            submit(nodeInfo(), out);
+    private DeviceRefusal received(final DeviceRefusal wrong, final Effects<QuorumEffect> out) {
+        reportDevice(out);
+        return wrong;
+    }
+
+    private void reportDevice(final Effects<QuorumEffect> out) {
+        if (isSynchronised && deviceReports != null) {
+            deviceReports.next(device, own.deviceVotes()).ifPresent(report -> submit(report, out));
+        }
+    }
+
+    /** Renames the device. Returns why this was rejected; null if it was accepted. */
+    public DeviceRefusal onDeviceRenamed(final String name, final String newName, final Effects<QuorumEffect> out) {
+        final DeviceRefusal wrong = device.rename(name, newName);
+        if (wrong == null && isSynchronised && !isSuspended) {
+            status = decided();
+            out.add(new QuorumEffect.Publish(status));
         }
         return wrong;
+    }
+
+    /** Whether all calls of the device have taken effect, so that a vote that it withdrew may go to another part. */
+    public boolean isDeviceInForce() {
+        return isSuspended || deviceReports == null || deviceReports.isInForce(device);
     }
 
     /** Time in ns at which to call {@link #onTime} next; {@code Long.MAX_VALUE} for never. */
@@ -390,7 +423,7 @@ public final class RingTally {
             submit(new QuorumMessage.WindowExpired(openWindow), out);
         }
         if (device.expire(nowNs)) {
-            received(null, out);
+            reportDevice(out);
             contributeWhenReady(out);
         }
     }
@@ -451,7 +484,16 @@ public final class RingTally {
                 nodes,
                 modes,
                 settings.hasProvider() ? rosters.published() : AgreedRoster.NONE,
-                rosters.notices());
+                notices(),
+                new QuorumStatus.Device(device.name(), own.deviceVotes()));
+    }
+
+    private List<String> notices() {
+        final List<String> notices = new ArrayList<>(rosters.notices());
+        if (isSynchronised && deviceReports == null && device.votes() > 0) {
+            notices.add("The quorum device has no vote until all members run a build that counts it");
+        }
+        return notices;
     }
 
     private static void addIf(

@@ -285,6 +285,12 @@ final class RosterAgreement {
             latest = vetoes == null ? latest.followedBy(latest.agreed()) : firstRecord();
             keep(latest, out);
         }
+        if (owesQuorumToDevice()) {
+            if (latest.number() > 0 && deciding().isQuorate()) {
+                onQuorate(out);
+            }
+            return;
+        }
         if (change == null && wish != null && !(latest.number() > 0 && wish.equals(latest.agreed()))) {
             final Consensus supposed = countBy(wish);
             if (supposed.isQuorate()) {
@@ -308,6 +314,15 @@ final class RosterAgreement {
         }
     }
 
+    /** A device stores nothing, so it may next choose a part that has never heard of what this one agrees. */
+    private boolean owesQuorumToDevice() {
+        final QuorumExplanation count = current.explanation();
+        return current.isQuorate()
+                && (count.deviceVotes() > 0 || count.rule() == QuorumExplanation.Rule.MASTER_WINS)
+                && !latest.agreed().isMajority(ring())
+                && 2L * (count.totalVotes() - count.deviceVotes()) <= count.expectedVotes();
+    }
+
     /** Its number is above those of the rosters that members have lost, so that no old copy passes for a later one. */
     private RosterRecord firstRecord() {
         final long lost = members.stream()
@@ -327,6 +342,7 @@ final class RosterAgreement {
     private boolean mayShrinkTo(final Roster roster) {
         return vetoes != null
                 && !vetoes.isAnyDamaged()
+                && current.of(wantedBy.firstKey()).deviceVotes() == 0
                 && roster != null
                 && roster.nodes().equals(ring())
                 && latest.number() > 0
@@ -412,6 +428,10 @@ final class RosterAgreement {
         }
         if (!(vetoes == null ? deciding() : current).isQuorate() && !mayShrinkTo(roster)) {
             return RosterNotices.noChangeWithoutQuorum(explanation());
+        }
+        if (owesQuorumToDevice()) {
+            return "this part is quorate only by the quorum device, which is not enough to change nodes or votes:"
+                    + " bring back a majority of the nodes";
         }
         if (vetoes != null) {
             // If the files give no quorum, there is none until more nodes have started, and the roster changes then.

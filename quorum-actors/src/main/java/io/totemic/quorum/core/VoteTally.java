@@ -241,6 +241,19 @@ public final class VoteTally {
         follow(roster);
     }
 
+    /** The device has these votes from now on. No fewer votes are then expected than after a restart. */
+    void countDeviceWith(final int votes) {
+        final int lost = deviceVotes - votes;
+        deviceVotes = votes;
+        if (lost > 0) {
+            final int least = Math.max(expectedVotesBarrier, trackedVotes);
+            nodes.replaceAll((node, entry) -> entry.withExpectedVotes(Math.max(least, entry.expectedVotes() - lost)));
+        }
+        if (lost != 0) {
+            recalculate(lost > 0, false);
+        }
+    }
+
     /** Sets the highest expected votes so far, which may have been those of another cluster. */
     void track(final int votes) {
         trackedVotes = votes;
@@ -539,6 +552,10 @@ public final class VoteTally {
 
     int expectedVotes() {
         return own().expectedVotes();
+    }
+
+    int deviceVotes() {
+        return deviceVotes;
     }
 
     int trackedVotes() {

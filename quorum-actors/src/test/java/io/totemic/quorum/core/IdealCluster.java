@@ -4,6 +4,8 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -186,18 +188,18 @@ final class IdealCluster {
     }
 
     /** Registers a device on a node. Returns why it was rejected; null if it was accepted. */
-    String registerDevice(final NodeId node, final String name) {
+    DeviceRefusal registerDevice(final NodeId node, final String name) {
         final Node at = up.get(node);
-        final String refusal = at.tally.onDeviceRegistered(name, at.effects);
+        final DeviceRefusal refusal = at.tally.onDeviceRegistered(name, at.effects);
         at.apply();
         deliver();
         return refusal;
     }
 
     /** Polls on behalf of the device of a node. Returns why the poll was rejected; null if it was accepted. */
-    String pollDevice(final NodeId node, final String name, final boolean isCast) {
+    DeviceRefusal pollDevice(final NodeId node, final String name, final boolean isCast) {
         final Node at = up.get(node);
-        final String refusal = at.tally.onDevicePolled(name, isCast, at.ringId, nowNs, at.effects);
+        final DeviceRefusal refusal = at.tally.onDevicePolled(name, isCast, at.ringId, nowNs, at.effects);
         at.apply();
         synchroniseWhenComplete(at.configuration);
         deliver();
@@ -281,7 +283,13 @@ final class IdealCluster {
             node.contribution = null;
             node.tally.onSuspended(node.effects);
             node.tally.onConfiguration(
-                    new RegularConfiguration(ringId, members, members.minus(node.configuration)), nowNs, node.effects);
+                    new RegularConfiguration(
+                            ringId,
+                            members,
+                            members.minus(node.configuration),
+                            Capabilities.NONE.plus(Capability.QUORUM_DEVICES.number())),
+                    nowNs,
+                    node.effects);
             node.configuration = members;
             node.ringId = ringId;
             node.apply();

@@ -55,7 +55,7 @@ final class CorosyncDifferencesPageTest {
 
     private static Map<String, String> testSources() throws IOException {
         final Map<String, String> sources = new TreeMap<>();
-        try (Stream<Path> modules = Files.list(HOME)) {
+        try (Stream<Path> modules = Files.walk(HOME, 2)) {
             for (final Path module : modules.filter(each -> Files.isDirectory(each.resolve("src")))
                     .toList()) {
                 final Path tests = module.resolve("src").resolve("test").resolve("java");

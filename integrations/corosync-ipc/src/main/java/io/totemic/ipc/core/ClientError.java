@@ -19,6 +19,7 @@ public enum ClientError {
     NO_RESOURCES(18),
     NOT_SUPPORTED(19),
     FAILED_OPERATION(21),
+    MESSAGE_ERROR(22),
     TOO_BIG(26),
     NO_SECTIONS(27);
 

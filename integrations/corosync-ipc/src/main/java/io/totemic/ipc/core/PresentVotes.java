@@ -19,9 +19,8 @@ public record PresentVotes(int total, int highestExpected) {
 
     /** The votes, from the point of view of {@code node}. */
     public static PresentVotes of(final QuorumStatus status, final Node node) {
-        int total = node.flags().contains(Flag.DEVICE_CAST_VOTE)
-                ? status.explanation().deviceVotes()
-                : 0;
+        int total =
+                node.flags().contains(Flag.DEVICE_CAST_VOTE) ? status.device().votes() : 0;
         int highestExpected = 0;
         for (final Node each : status.nodes()) {
             if (each.state() == NodeState.MEMBER) {

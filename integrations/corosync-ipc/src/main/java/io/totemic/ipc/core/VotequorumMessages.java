@@ -11,6 +11,7 @@ import io.totemic.protocol.QuorumStatus.Flag;
 import io.totemic.protocol.QuorumStatus.Mode;
 import io.totemic.protocol.QuorumStatus.Node;
 import io.totemic.protocol.RingId;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /** Requests, responses and events of the service votequorum. */
@@ -69,16 +70,18 @@ public final class VotequorumMessages {
                 .s32(44, votes.total())
                 .s32(48, status.verdict().quorum())
                 .s32(52, flags)
-                .s32(56, status.explanation().deviceVotes());
+                .s32(56, status.device().votes())
+                .bytes(60, status.device().name().getBytes(StandardCharsets.US_ASCII));
     }
 
     /** The event with the quorum decision and the state of all known nodes. */
     public static ClientMessage quorum(final long context, final QuorumStatus status) {
-        final ClientMessage event = ClientMessage.event(
-                        3, 48 + 2 * Integer.BYTES * status.nodes().size())
+        // A registered device is the last entry, which is all zeros.
+        final int entries = status.nodes().size() + (status.device().name().isEmpty() ? 0 : 1);
+        final ClientMessage event = ClientMessage.event(3, 48 + 2 * Integer.BYTES * entries)
                 .s32(24, status.verdict().isQuorate() ? 1 : 0)
                 .u64(32, context)
-                .s32(40, status.nodes().size());
+                .s32(40, entries);
         int at = 48;
         for (final Node node : status.nodes()) {
             event.s32(at, node.node().value()).s32(at + 4, node.state().number());

@@ -123,11 +123,15 @@ public final class QuorumReport {
                     .append(member.equals(self) ? " (local)\n" : "\n");
         }
         if (hasDevice(self)) {
-            final int deviceVotes = status.explanation().deviceVotes();
+            final int deviceVotes = status.device().votes();
             final boolean isCasting = self.flags().contains(Flag.DEVICE_CAST_VOTE);
             text.append(String.format(
-                    "%10s %10s %10s Qdevice%s\n",
-                    0, isCasting ? deviceVotes : 0, "", isCasting ? "" : " (votes " + deviceVotes + ")"));
+                    "%10s %10s %10s %s%s\n",
+                    0,
+                    isCasting ? deviceVotes : 0,
+                    "",
+                    status.device().name(),
+                    isCasting ? "" : " (votes " + deviceVotes + ")"));
         }
         return text.toString();
     }

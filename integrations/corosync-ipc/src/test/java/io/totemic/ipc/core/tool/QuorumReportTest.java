@@ -6,6 +6,7 @@ package io.totemic.ipc.core.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
@@ -131,6 +132,9 @@ class QuorumReportTest {
                 NodeSet.of(members),
                 explanation,
                 nodes,
-                Set.of(Mode.EXPECTED_VOTES_TRACKING));
+                Set.of(Mode.EXPECTED_VOTES_TRACKING),
+                AgreedRoster.NONE,
+                List.of(),
+                new QuorumStatus.Device("Qdevice", deviceVotes));
     }
 }

@@ -1,0 +1,151 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static io.totemic.simulation.kit.SimulatedCluster.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.config.ClusterConfig;
+import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.QuorumVerdict;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.kit.SimulatedQuorumDevice;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+
+/** Clusters with a quorum device. {@link Tenants} check throughout that no write is lost and no lock held twice. */
+final class QuorumDeviceTest {
+    private static final Duration A_WHILE = Duration.ofSeconds(5);
+    private static final Duration LIMIT = Duration.ofSeconds(45);
+    private static final String ONE_VOTE = "device {\nmodel: net\nvotes: 1\n}";
+    private static final String ALL_BUT_ONE = "device {\nmodel: net\n}";
+
+    private SimulatedCluster cluster;
+    private SimulatedQuorumDevice device;
+    private Tenants tenants;
+
+    @AfterEach
+    void checkTenants() {
+        assertThat(tenants.mistakes()).isEmpty();
+    }
+
+    private void begin(final SimulatedCluster simulated, final String options) {
+        cluster = simulated;
+        device = SimulatedQuorumDevice.of(cluster);
+        tenants = new Tenants(cluster, "own");
+        edit(cluster.all().size(), options);
+        cluster.start()
+                .runUntil("the nodes serve", () -> tenants.keys() > 2, LIMIT)
+                .runFor(Duration.ofSeconds(1));
+    }
+
+    private void edit(final int nodes, final String options) {
+        final String list = IntStream.rangeClosed(1, nodes)
+                .mapToObj("node {\nnodeid: %1$d\nring0_addr: 127.0.0.%1$d\n}\n"::formatted)
+                .collect(Collectors.joining());
+        final ClusterConfig config = ClusterConfig.fromText(
+                "totem {\nversion: 2\ncluster_name: shop\nsecauth: off\ntoken: 1000\ntoken_coefficient: 0\n}\n"
+                        + "quorum {\nprovider: corosync_votequorum\n" + options + "\n}\nnodelist {\n" + list + "}\n");
+        IntStream.rangeClosed(1, nodes).forEach(node -> cluster.host(node).edit(config));
+    }
+
+    private String reload(final int nodes, final String options) {
+        edit(nodes, options);
+        return cluster.await(cluster.totemic(1).reload(), LIMIT).toString();
+    }
+
+    private QuorumStatus status(final int node) {
+        return cluster.await(cluster.totemic(node).quorum().status(), LIMIT);
+    }
+
+    private void expectVotes(final int total, final int expected) {
+        final Duration end = cluster.now().plusSeconds(1);
+        cluster.runUntil(() -> cluster.expectQuorate(1, 2).now().compareTo(end) > 0, LIMIT);
+        cluster.all().forEach(node -> assertThat(status(node.value()).verdict())
+                .returns(total, QuorumVerdict::totalVotes)
+                .returns(expected, QuorumVerdict::expectedVotes));
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2, totem = "quorum.device.votes: 1")
+    void shouldKeepOneHalfQuorateButNotPrimary(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+        expectVotes(3, 3);
+        assertThat(cluster.await(cluster.totemic(1).quorum().whatIf(List.of(nodes(1), nodes(2))), LIMIT))
+                .hasSize(2)
+                .allMatch(part -> !part.atOnce().verdict().isQuorate()
+                        && part.withDevice().orElseThrow().verdict().isQuorate());
+
+        cluster.partition(nodes(1), nodes(2)).runFor(A_WHILE).expectQuorate(1).expectNotQuorate(2);
+
+        assertThat(cluster.await(cluster.totemic(1).quorum().lease(), LIMIT).remaining())
+                .isZero();
+        final long keys = tenants.keys();
+        device.disconnect(1);
+        cluster.awaitQuorum(2, LIMIT).expectNotQuorate(1);
+        assertThat(tenants.keys()).isEqualTo(keys);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldNotLetEitherHalfGiveUpTheOther(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+        cluster.partition(nodes(1), nodes(2)).runFor(A_WHILE);
+        assertThat(reload(1, "")).contains("quorate only by the quorum device");
+
+        device.disconnect(1);
+        cluster.awaitQuorum(2, LIMIT);
+        reload(1, "");
+        cluster.runFor(A_WHILE).expectNotQuorate(1);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 3)
+    void shouldReplaceTwoNodeAndGiveWayToItAgain(final SimulatedCluster simulated) {
+        begin(simulated, "two_node: 1");
+        reload(2, ONE_VOTE);
+        expectVotes(3, 3);
+        reload(2, "two_node: 1");
+        expectVotes(2, 2);
+        cluster.kill(1).runFor(A_WHILE).expectQuorate(2);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldAddAndRemoveADeviceForTheLastNode(final SimulatedCluster simulated) {
+        begin(simulated, "");
+        reload(3, ALL_BUT_ONE);
+        expectVotes(5, 5);
+        cluster.kill(1, 2).runFor(Duration.ofSeconds(15)).expectQuorate(3);
+        cluster.start().awaitOneRing().runFor(A_WHILE);
+        reload(3, "");
+        expectVotes(3, 3);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldLoseTheVoteOfASilentDaemon(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+        cluster.partition(nodes(1), nodes(2)).runFor(A_WHILE);
+        device.freeze(1);
+        cluster.runFor(Duration.ofSeconds(9))
+                .expectQuorate(1)
+                .runFor(Duration.ofSeconds(2))
+                .expectNotQuorate(1, 2)
+                .awaitQuorum(2, LIMIT);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldLetAnOperatorDecideWithoutTheDevice(final SimulatedCluster simulated) {
+        begin(simulated, ALL_BUT_ONE);
+        cluster.kill(1);
+        edit(2, "");
+        cluster.restart(2).runFor(A_WHILE).expectNotQuorate(2);
+        cluster.await(cluster.totemic(2).quorum().setExpectedVotes(1), LIMIT);
+        assertThat(cluster.runFor(A_WHILE)
+                        .await(cluster.totemic(2).quorum().lease(), LIMIT)
+                        .remaining())
+                .isPositive();
+    }
+}
