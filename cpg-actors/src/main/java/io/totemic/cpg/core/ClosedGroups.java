@@ -21,12 +21,8 @@ import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.totem.core.DeliveredMessage;
-import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
-import io.totemic.totem.core.ServiceId;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,11 +38,6 @@ import java.util.TreeMap;
  */
 public final class ClosedGroups {
 
-    private static final int CHUNK_BYTES = 64 * 1024;
-
-    /** Maximum number of bytes of a large message that are on their way. */
-    private static final int CHUNKS_WINDOW_BYTES = 1024 * 1024;
-
     /**
      * Maximum length of a join list; leaves space for the contributions of other services when a ring is synchronised.
      */
@@ -57,15 +48,12 @@ public final class ClosedGroups {
     private final NodeId self;
     private final CpgSettings settings;
     private final GroupDirectory directory = new GroupDirectory();
-    private final TreeMap<Integer, LocalMember> locals = new TreeMap<>();
-    private final TreeMap<String, TreeMap<Integer, LocalMember>> localsOf = new TreeMap<>();
-    private final Routes routes = new Routes(directory, localsOf);
+    private final LocalMembers locals;
+    private final Routes routes;
+    private final Outbox outbox;
     private final ChunkAssembly assembly = new ChunkAssembly();
     private final Backlog backlog;
-    private int joinListBytes;
-    private int nextNumber = 1;
-    private int nextOfProcess;
-    private long creditBytes;
+
     private GroupConfiguration configuration;
     private TransitionalConfiguration early;
     private boolean isSynchronised;
@@ -76,8 +64,10 @@ public final class ClosedGroups {
     public ClosedGroups(final NodeId self, final CpgSettings settings) {
         this.self = self;
         this.settings = settings;
-        creditBytes = settings.creditBytes();
+        locals = new LocalMembers(self);
+        routes = new Routes(directory, locals.byGroup());
         backlog = new Backlog(settings);
+        outbox = new Outbox(settings, backlog, locals);
     }
 
     // Requests of callers.
@@ -92,31 +82,7 @@ public final class ClosedGroups {
         if (isClosed) {
             return "node " + self + " is leaving";
         }
-        if (processId < 0 || processId > GroupMember.PROCESS_ID_MAX) {
-            return "process id is " + processId + ", must be 1.." + GroupMember.PROCESS_ID_MAX;
-        }
-        if (processId > 0 && membershipsOf(processId) == GroupMember.MEMBERSHIPS_OF_PROCESS_MAX) {
-            return "process " + processId + " is a member " + GroupMember.MEMBERSHIPS_OF_PROCESS_MAX
-                    + " times, which is the maximum";
-        }
-        final int nameBytes = group.getBytes(StandardCharsets.UTF_8).length;
-        if (nameBytes < 1 || nameBytes > CpgMessage.GROUP_NAME_MAX_BYTES) {
-            return "group name is " + nameBytes + " bytes, must be 1.." + CpgMessage.GROUP_NAME_MAX_BYTES;
-        }
-        final int grown = joinListBytes + joinListBytesOf(group);
-        return grown > JOIN_LIST_MAX_BYTES
-                ? "join list of node " + self + " would be " + grown + " bytes, must be at most " + JOIN_LIST_MAX_BYTES
-                : null;
-    }
-
-    private int joinListBytesOf(final String group) {
-        return Integer.BYTES + (localsOf.containsKey(group) ? 0 : CpgMessage.joinListBytes(group));
-    }
-
-    private long membershipsOf(final int processId) {
-        return locals.values().stream()
-                .filter(local -> local.member.isProcess() && local.member.processId() == processId)
-                .count();
+        return locals.refusalOf(group, processId);
     }
 
     /**
@@ -131,27 +97,15 @@ public final class ClosedGroups {
     /** The same for a member in another process of this host; 0 for one in this JVM. */
     public GroupMember onJoin(
             final String group, final int processId, final long windowBytes, final Effects<CpgEffect> out) {
-        joinListBytes += joinListBytesOf(group);
-        final GroupMember member = processId == 0 ? new GroupMember(self, nextNumber++) : newMemberOf(processId);
-        final LocalMember local = new LocalMember(member, group, windowBytes);
-        locals.put(local.member.number(), local);
-        localsOf.computeIfAbsent(group, key -> new TreeMap<>()).put(local.member.number(), local);
+        final LocalMember local = locals.add(group, processId, windowBytes);
         routes.forget();
-        submit(Guarantee.AGREED, CpgMessage.join(local.member.number(), group), out);
+        outbox.submit(Guarantee.AGREED, CpgMessage.join(local.member.number(), group), out);
         return local.member;
-    }
-
-    private GroupMember newMemberOf(final int processId) {
-        GroupMember member = GroupMember.ofProcess(self, processId, nextOfProcess++);
-        while (locals.containsKey(member.number())) {
-            member = GroupMember.ofProcess(self, processId, nextOfProcess++);
-        }
-        return member;
     }
 
     /** Makes the member leave, unless it is already leaving; returns false if it is not on this node. */
     public boolean onLeave(final GroupMember member, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         if (local == null) {
             return false;
         }
@@ -171,7 +125,7 @@ public final class ClosedGroups {
      * space.
      */
     public void onDied(final GroupMember member, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         if (local == null) {
             return;
         }
@@ -179,14 +133,14 @@ public final class ClosedGroups {
         if (!local.isLeaving) {
             beginLeave(local, ChangeReason.PROCDOWN, out);
         }
-        backlog.onShrunk(locals.values(), out);
-        notifyFlowControl(out);
+        backlog.onShrunk(locals.all(), out);
+        outbox.notifyFlowControl(out);
     }
 
     /** The node is about to leave: its members leave as if they had died. */
     public void onClose(final Effects<CpgEffect> out) {
         isClosed = true;
-        for (final LocalMember local : locals.values()) {
+        for (final LocalMember local : locals.all()) {
             if (!local.isLeaving) {
                 beginLeave(local, ChangeReason.PROCDOWN, out);
             }
@@ -196,7 +150,7 @@ public final class ClosedGroups {
     private void beginLeave(final LocalMember local, final ChangeReason reason, final Effects<CpgEffect> out) {
         local.isLeaving = true;
         local.large = null;
-        submit(Guarantee.AGREED, CpgMessage.leave(local.member.number(), reason), out);
+        outbox.submit(Guarantee.AGREED, CpgMessage.leave(local.member.number(), reason), out);
     }
 
     /**
@@ -211,7 +165,7 @@ public final class ClosedGroups {
             final byte[] payload,
             final long ticket,
             final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         final SendResult refusal = refusalOf(local, options, payload.length);
         if (refusal != null) {
             if (refusal instanceof SendResult.TryAgain) {
@@ -219,18 +173,7 @@ public final class ClosedGroups {
             }
             return refusal;
         }
-        local.accepted++;
-        backlog.onAccepted(local, payload.length);
-        if (options.isDeliveryAwaited()) {
-            local.awaited.addLast(new LocalMember.Awaited(local.accepted, ticket));
-        }
-        if (payload.length > CpgMessage.PIECE_MAX_BYTES) {
-            local.large = new LargeMessage(payload, options, local.chains++, CHUNK_BYTES);
-            submitChunks(local, out);
-        } else {
-            local.sent.addLast(payload);
-            submit(new OutgoingMessage(ServiceId.CPG, options.guarantee(), local.multicastHeader, payload), out);
-        }
+        outbox.send(local, options, payload, ticket, out);
         return options.isDeliveryAwaited() ? null : SendResult.Accepted.INSTANCE;
     }
 
@@ -245,30 +188,12 @@ public final class ClosedGroups {
             return new SendResult.NotQuorate(
                     isSynchronised ? verdict() : verdict().pending());
         }
-        final boolean hasCapacity =
-                payloadBytes > CpgMessage.PIECE_MAX_BYTES || creditBytes >= payloadBytes + CpgMessage.HEADER_BYTES;
-        return local.large != null || !hasCapacity || backlog.isRefused(local) ? SendResult.TryAgain.INSTANCE : null;
-    }
-
-    private void submit(final Guarantee guarantee, final byte[] body, final Effects<CpgEffect> out) {
-        submit(new OutgoingMessage(ServiceId.CPG, guarantee, body), out);
-    }
-
-    private void submit(final OutgoingMessage message, final Effects<CpgEffect> out) {
-        creditBytes -= message.lengthBytes();
-        out.add(new CpgEffect.Submit(message));
-    }
-
-    private void submitChunks(final LocalMember local, final Effects<CpgEffect> out) {
-        while (local.large.hasNext(CHUNKS_WINDOW_BYTES)
-                && creditBytes >= local.large.nextBytes() + CpgMessage.CHUNK_OVERHEAD_BYTES) {
-            submit(local.large.options().guarantee(), local.large.next(local.member.number()), out);
-        }
+        return outbox.hasRoom(local, payloadBytes) ? null : SendResult.TryAgain.INSTANCE;
     }
 
     /** The member has consumed {@code bytes} of its events. */
     public void onConsumed(final GroupMember member, final long bytes, final long nowNs, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         if (local == null) {
             return;
         }
@@ -278,63 +203,37 @@ public final class ClosedGroups {
             backlog.onTaken(next);
             out.add(new CpgEffect.Tell(member, next));
         }
-        backlog.onShrunk(locals.values(), out);
-        notifyFlowControl(out);
+        backlog.onShrunk(locals.all(), out);
+        outbox.notifyFlowControl(out);
     }
 
     /** {@code bytes} of this node's group messages have left the send queue. */
     public void onCredit(final long bytes, final Effects<CpgEffect> out) {
-        creditBytes += bytes;
-        for (final LocalMember local : locals.values()) {
-            if (local.large != null) {
-                submitChunks(local, out);
-            }
-        }
-        notifyFlowControl(out);
+        outbox.onCredit(bytes, out);
     }
 
     /** A message of the member was answered {@code TryAgain} before it got here. */
     public void onRefused(final GroupMember member, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         if (local != null) {
             local.isTryingAgain = true;
-            notifyFlowControl(out);
+            outbox.notifyFlowControl(out);
         }
     }
 
     /** Answers {@code ticket} as soon as there is capacity for messages of the member. */
     public void onAwaitCapacity(final GroupMember member, final long ticket, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
-        if (local == null || isOpen(local)) {
+        final LocalMember local = locals.find(member);
+        if (local == null || outbox.isOpen(local)) {
             out.add(new CpgEffect.CompleteWait(ticket));
         } else {
             local.awaitingCapacity.add(ticket);
         }
     }
 
-    /** Whether there is capacity for messages of the member, and not only for a small one. */
-    private boolean isOpen(final LocalMember local) {
-        return creditBytes >= settings.creditBytes() / 4 && local.large == null && !backlog.isRefused(local);
-    }
-
-    /** Notifies those whose messages were refused that there is capacity again. */
-    private void notifyFlowControl(final Effects<CpgEffect> out) {
-        for (final LocalMember local : locals.values()) {
-            if (!(local.isTryingAgain || !local.awaitingCapacity.isEmpty()) || !isOpen(local)) {
-                continue;
-            }
-            if (local.isTryingAgain) {
-                local.isTryingAgain = false;
-                out.add(new CpgEffect.Tell(local.member, new MemberEvent.FlowControl(local.group)));
-            }
-            local.awaitingCapacity.forEach(ticket -> out.add(new CpgEffect.CompleteWait(ticket)));
-            local.awaitingCapacity.clear();
-        }
-    }
-
     /** Evicts members that have consumed nothing for too long. To be called about once a second. */
     public void onTime(final long nowNs, final Effects<CpgEffect> out) {
-        for (final LocalMember local : List.copyOf(locals.values())) {
+        for (final LocalMember local : List.copyOf(locals.all())) {
             final Subscription subscription = local.subscription;
             if (subscription.stalledNs(nowNs) >= settings.stallNs()) {
                 backlog.onEvicted();
@@ -383,7 +282,7 @@ public final class ClosedGroups {
                 together,
                 verdict().pending(),
                 configuration.capabilities());
-        for (final String group : List.copyOf(localsOf.keySet())) {
+        for (final String group : List.copyOf(locals.byGroup().keySet())) {
             announce(
                     new MembershipChange(group, directory.membersOf(group), new TreeMap<>(), new TreeMap<>()),
                     nowNs,
@@ -396,7 +295,7 @@ public final class ClosedGroups {
             final ServiceEvent.Synchronised synchronised, final long nowNs, final Effects<CpgEffect> out) {
         routes.forget();
         isSynchronised = true;
-        tear(locals.values(), out);
+        outbox.tear(locals.all(), out);
         assembly.tear(sender -> true);
         final RegularConfiguration ring = synchronised.configuration();
         configuration = new GroupConfiguration(
@@ -408,7 +307,7 @@ public final class ClosedGroups {
                 ring.capabilities());
         final DirectoryMerge merge =
                 directory.onSynchronised(synchronised.transitionalSet(), synchronised.contributions());
-        for (final String group : List.copyOf(localsOf.keySet())) {
+        for (final String group : List.copyOf(locals.byGroup().keySet())) {
             final MembershipChange left = merge.left().get(group);
             // Announced even if nobody left, because the ring is another one.
             announce(
@@ -436,7 +335,7 @@ public final class ClosedGroups {
             return;
         }
         configuration = configuration.with(changed);
-        for (final String group : List.copyOf(localsOf.keySet())) {
+        for (final String group : List.copyOf(locals.byGroup().keySet())) {
             announce(
                     new MembershipChange(group, directory.membersOf(group), new TreeMap<>(), new TreeMap<>()),
                     nowNs,
@@ -467,7 +366,7 @@ public final class ClosedGroups {
 
     private void onMulticastDelivered(
             final DeliveredMessage message, final Routes.Route route, final long nowNs, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(route.sender());
+        final LocalMember local = locals.find(route.sender());
         final byte[] sent = local == null ? null : local.sent.pollFirst();
         if (!route.receivers().isEmpty()) {
             // The sender's array does not change after sending, so it can be delivered without a copy. It is compared
@@ -489,7 +388,7 @@ public final class ClosedGroups {
         if (payload != null) {
             deliver(message, route, Payload.of(payload), nowNs, out);
         }
-        final LocalMember local = localOf(route.sender());
+        final LocalMember local = locals.find(route.sender());
         if (local == null) {
             return;
         }
@@ -501,7 +400,7 @@ public final class ClosedGroups {
             return;
         }
         if (!local.large.onDelivered(chunk)) {
-            submitChunks(local, out);
+            outbox.submitChunks(local, out);
             return;
         }
         local.large = null;
@@ -509,7 +408,7 @@ public final class ClosedGroups {
         if (local.isLeaveWaiting) {
             beginLeave(local, ChangeReason.LEAVE, out);
         }
-        notifyFlowControl(out);
+        outbox.notifyFlowControl(out);
     }
 
     private void answerOwn(final DeliveredMessage message, final LocalMember local, final Effects<CpgEffect> out) {
@@ -540,7 +439,7 @@ public final class ClosedGroups {
 
     private void onJoinDelivered(
             final GroupMember member, final String group, final long nowNs, final Effects<CpgEffect> out) {
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         if (local != null) {
             local.isJoined = true;
             out.add(new CpgEffect.CompleteJoin(member));
@@ -549,21 +448,8 @@ public final class ClosedGroups {
         final MembershipChange change = directory.onJoin(member, group);
         if (change != null) {
             assembly.tear(sender -> group.equals(directory.groupOf(sender)));
-            tear(localsOf.getOrDefault(group, new TreeMap<>()).values(), out);
+            outbox.tear(locals.byGroup().getOrDefault(group, new TreeMap<>()).values(), out);
             announce(change, nowNs, out);
-        }
-    }
-
-    /**
-     * Restarts those large messages of these members whose first chunks were delivered, because a new member lacks
-     * them.
-     */
-    private void tear(final Collection<LocalMember> senders, final Effects<CpgEffect> out) {
-        for (final LocalMember local : senders) {
-            if (local.large != null && local.large.isRestarted()) {
-                local.large.begin(local.chains++);
-                submitChunks(local, out);
-            }
         }
     }
 
@@ -575,7 +461,7 @@ public final class ClosedGroups {
         if (change != null) {
             announce(change, nowNs, out);
         }
-        final LocalMember local = localOf(member);
+        final LocalMember local = locals.find(member);
         if (local == null) {
             return;
         }
@@ -587,20 +473,14 @@ public final class ClosedGroups {
             backlog.onTaken(event);
             out.add(new CpgEffect.Tell(member, event));
         });
-        locals.remove(member.number());
-        final TreeMap<Integer, LocalMember> others = localsOf.get(local.group);
-        others.remove(member.number());
-        if (others.isEmpty()) {
-            localsOf.remove(local.group);
-        }
-        joinListBytes -= joinListBytesOf(local.group);
-        backlog.onShrunk(locals.values(), out);
-        notifyFlowControl(out);
+        locals.remove(local);
+        backlog.onShrunk(locals.all(), out);
+        outbox.notifyFlowControl(out);
         out.add(new CpgEffect.CompleteLeave(member, reason));
     }
 
     private void announce(final MembershipChange change, final long nowNs, final Effects<CpgEffect> out) {
-        final TreeMap<Integer, LocalMember> receivers = localsOf.get(change.group());
+        final TreeMap<Integer, LocalMember> receivers = locals.byGroup().get(change.group());
         if (receivers == null) {
             return;
         }
@@ -622,17 +502,12 @@ public final class ClosedGroups {
         if (local.subscription.offer(event, nowNs)) {
             out.add(new CpgEffect.Tell(local.member, event));
         } else if (local.subscription.backlogBytes() > before) {
-            backlog.onWaiting(event, locals.values(), out);
+            backlog.onWaiting(event, locals.all(), out);
         }
     }
 
     private QuorumVerdict verdict() {
         return configuration == null ? NO_VERDICT : configuration.verdict();
-    }
-
-    /** The member if it is on this node, else null. */
-    private LocalMember localOf(final GroupMember member) {
-        return member.node().equals(self) ? locals.get(member.number()) : null;
     }
 
     // Queries.
@@ -645,7 +520,7 @@ public final class ClosedGroups {
     /** The current values of the counters. */
     public CpgCounters counters() {
         return new CpgCounters(
-                locals.size(),
+                locals.all().size(),
                 backlog.bytes(),
                 backlog.throttlings(),
                 backlog.isRingThrottled(),
@@ -658,7 +533,7 @@ public final class ClosedGroups {
     /** Members on this node, in ascending order. */
     public List<GroupMember> localMembers() {
         final List<GroupMember> members = new ArrayList<>();
-        locals.values().forEach(local -> members.add(local.member));
+        locals.all().forEach(local -> members.add(local.member));
         return members;
     }
 }
