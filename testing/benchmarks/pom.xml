@@ -45,7 +45,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeArtifactIds>totemic-system-tests,HdrHistogram,jgroups,jgroups-raft,jmh-core,jopt-simple,commons-math3</includeArtifactIds>
+              <includeArtifactIds>totemic-system-tests,HdrHistogram,dnsjava,jgroups,jgroups-raft,jmh-core,jopt-simple,commons-math3</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

@@ -39,7 +39,7 @@ final class PageTest {
 
     @Test
     void shouldShowANodeThatIsKilledAndReturns() throws Exception {
-        assumeTrue(Browser.program().isPresent(), "no Chromium is installed (Debian package chromium)");
+        assumeTrue(Browser.program().isPresent(), "no Chromium is installed (Debian package chromium-driver)");
         final RingOptions options = RingOptions.of("--port", "5625", "--http-port", "7746");
         try (Ring ring = new Ring(options, 3).withMembers();
                 Browser browser = new Browser(Browser.program().orElseThrow())) {
