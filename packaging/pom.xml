@@ -264,6 +264,7 @@
                 <entry><name>/usr/share/totemic</name><directory>true</directory></entry>
                 <entry><name>/usr/share/totemic/lib</name><directory>true</directory></entry>
                 <entry><name>/usr/share/totemic/sbin</name><directory>true</directory></entry>
+                <entry><name>/usr/share/totemic/tools</name><directory>true</directory></entry>
                 <entry><name>/usr/share/doc/totemic</name><directory>true</directory></entry>
                 <entry><name>/etc/corosync</name><directory>true</directory></entry>
                 <entry><name>/etc/corosync/uidgid.d</name><directory>true</directory></entry>
