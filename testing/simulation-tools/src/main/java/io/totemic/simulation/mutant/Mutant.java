@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * <p>There may be several pairs of original and replacement. After the mistake there may be further lines.
  * {@code profile: name} names the fault profile under which the mistake shows, if it is not the default one.
  * {@code scenario: name} names a file {@code <name>.scenario} in the same folder, which is run with each seed instead.
- * {@code with: name} plants that mutant too, where another file also guards against the mistake.
  * {@code history: kind} has histories of that kind run. {@code survives: reason} says why no checker can find the
  * mistake; then none may find it.
  *
@@ -38,7 +37,6 @@ import java.util.stream.Stream;
  * @param scenario path of the scenario that shows it, from the root of the project; empty if the profile does
  * @param survival why no checker finds it; empty if one must
  * @param history kind of the histories that show it; empty if runs of the protocol do
- * @param with name of a mutant of another source that is planted too; empty for none
  * @param source path of the source file, from the root of the project
  * @param hunks the replacements
  */
@@ -49,7 +47,6 @@ public record Mutant(
         String scenario,
         String survival,
         String history,
-        String with,
         String source,
         List<Hunk> hunks) {
 
@@ -63,7 +60,6 @@ public record Mutant(
     private static final String SCENARIO = "\nscenario: ";
     private static final String SURVIVES = "\nsurvives: ";
     private static final String HISTORY = "\nhistory: ";
-    private static final String WITH = "\nwith: ";
     private static final String SOURCE = "source: ";
     private static final String ORIGINAL = "--- original\n";
     private static final String REPLACEMENT = "--- replacement\n";
@@ -82,10 +78,6 @@ public record Mutant(
             mutants.add(parse(name.substring(0, name.length() - SUFFIX.length()), Files.readString(file)));
         }
         return mutants;
-    }
-
-    static Mutant named(final Path root, final String name) throws IOException, MutantException {
-        return parse(name, Files.readString(root.resolve(DIRECTORY).resolve(name + SUFFIX)));
     }
 
     static Mutant parse(final String name, final String text) throws MutantException {
@@ -118,7 +110,6 @@ public record Mutant(
                 scenario.isEmpty() ? "" : DIRECTORY + "/" + scenario + ".scenario",
                 lineOf(head, SURVIVES),
                 lineOf(head, HISTORY),
-                lineOf(head, WITH),
                 path,
                 List.copyOf(hunks));
     }

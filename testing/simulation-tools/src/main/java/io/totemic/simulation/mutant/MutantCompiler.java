@@ -32,9 +32,6 @@ final class MutantCompiler {
         if (compiler == null) {
             throw new MutantException("this JVM has no compiler; mutants require a JDK");
         }
-        if (!mutant.with().isEmpty()) {
-            compile(Mutant.named(root, mutant.with()), directory);
-        }
         final int packagesAt = mutant.source().indexOf(SOURCES);
         final Path original = root.resolve(mutant.source());
         if (packagesAt < 0 || !Files.isRegularFile(original)) {
