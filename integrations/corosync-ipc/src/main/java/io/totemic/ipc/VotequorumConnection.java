@@ -44,7 +44,7 @@ final class VotequorumConnection extends ClientConnection {
     @Override
     ReceiveBuilder<Object> onNews(final ReceiveBuilder<Object> builder) {
         return builder.onMessage(VoteQuorum.VerdictChanged.class, changed -> {
-                    if (news.take(changed.status()) && isTracking) {
+                    if (news.take(news.isEmpty() ? forDevice(changed.status()) : changed.status()) && isTracking) {
                         notifyChanges();
                     }
                     return serve();
@@ -65,6 +65,22 @@ final class VotequorumConnection extends ClientConnection {
                     respond(VotequorumMessages.done(result));
                     return serve();
                 });
+    }
+
+    /** A restarted daemon of a device cannot wait for the next decision, which waits for it. It gets the last one. */
+    private static QuorumStatus forDevice(final QuorumStatus status) {
+        return status.device().name().isEmpty()
+                ? status
+                : new QuorumStatus(
+                        status.explanation().verdict(),
+                        status.ringId(),
+                        status.members(),
+                        status.explanation(),
+                        status.nodes(),
+                        status.modes(),
+                        status.roster(),
+                        status.notices(),
+                        status.device());
     }
 
     private void notifyChanges() {

@@ -105,6 +105,10 @@ final class Consensus {
         return supposed;
     }
 
+    int deviceVotes() {
+        return tallies.values().stream().mapToInt(VoteTally::deviceVotes).max().orElse(0);
+    }
+
     boolean isQuorate() {
         return decider() != null;
     }

@@ -5,9 +5,12 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.QuorumExplanation;
 import io.totemic.quorum.core.QuorumMessage.DeviceReport;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -19,6 +22,10 @@ final class DeviceReports {
     private final NodeId self;
     private final long ringSeq;
     private final TreeMap<NodeId, Integer> configuredVotes = new TreeMap<>();
+    /** A synchronisation can take long, so those who have contributed a vote say afterwards whether it still holds. */
+    private final Set<NodeId> unconfirmed = new HashSet<>();
+
+    private boolean hasFileLostVotes;
     private DeviceReport lastSent;
     private boolean isUnderWay;
 
@@ -37,13 +44,16 @@ final class DeviceReports {
         for (final QuorumMessage message : messages) {
             if (message instanceof DeviceReport report) {
                 configuredVotes.put(member, report.votes());
+                if ((report.flags() & NodeFlags.DEVICE_CAST_VOTE) != 0) {
+                    unconfirmed.add(member);
+                }
             }
         }
     }
 
-    /** The report to send now, when this node counts the device with {@code countedVotes}. */
-    Optional<DeviceReport> next(final QuorumDevice device, final int countedVotes) {
-        if (isUnderWay || (reportOf(device).equals(lastSent) && countedVotes == votes())) {
+    /** The report to send now. {@code isMiscounted} says that this node does not count the device with its votes. */
+    Optional<DeviceReport> next(final QuorumDevice device, final boolean isMiscounted) {
+        if (isUnderWay || (reportOf(device).equals(lastSent) && !isMiscounted && !unconfirmed.contains(self))) {
             return Optional.empty();
         }
         isUnderWay = true;
@@ -51,26 +61,39 @@ final class DeviceReports {
         return Optional.of(lastSent);
     }
 
-    /** The report as it is to be counted, with the most votes that any file gives; empty if it is of another ring. */
-    Optional<DeviceReport> onDelivered(final NodeId sender, final DeviceReport report) {
+    /** Returns whether the report is of this ring. */
+    boolean onDelivered(final NodeId sender, final DeviceReport report) {
         if (report.ringSeq() != ringSeq) {
-            return Optional.empty();
+            return false;
         }
         isUnderWay &= !sender.equals(self);
+        unconfirmed.remove(sender);
+        hasFileLostVotes |= report.votes() < configuredVotes.getOrDefault(sender, 0);
         configuredVotes.put(sender, report.votes());
-        return Optional.of(new DeviceReport(ringSeq, report.flags(), votes()));
+        return true;
+    }
+
+    /** Whether this decision needs a vote that may have been withdrawn since it was contributed. */
+    boolean isInDoubt(final QuorumExplanation count) {
+        return !unconfirmed.isEmpty()
+                && count.verdict().isQuorate()
+                && count.totalVotes() - count.deviceVotes() < count.quorum();
     }
 
     /** Whether no later decision of this ring rests on an earlier state of the device. */
     boolean isInForce(final QuorumDevice device) {
-        return lastSent == null || (!isUnderWay && lastSent.flags() == device.flags());
+        return !isUnderWay && lastSent.flags() == device.flags();
     }
 
     private DeviceReport reportOf(final QuorumDevice device) {
         return new DeviceReport(ringSeq, device.flags(), device.votes());
     }
 
-    private int votes() {
-        return configuredVotes.values().stream().reduce(0, Math::max);
+    /**
+     * The votes of the device: the most that any member's file gives. They become fewer than {@code counted} only by a
+     * reload or with all nodes present, since an absent node may have the device.
+     */
+    int votes(final int counted, final boolean areAllPresent) {
+        return configuredVotes.values().stream().reduce(hasFileLostVotes || areAllPresent ? 0 : counted, Math::max);
     }
 }

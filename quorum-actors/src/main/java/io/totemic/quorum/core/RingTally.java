@@ -164,8 +164,10 @@ public final class RingTally {
         track(out);
         final QuorumStatus decided = decided();
         // The synchronisation of a ring that has already ended may still complete. Its members are no longer together.
-        status = isSuspended && settings.hasProvider() ? decided.pending() : decided;
-        out.add(new QuorumEffect.Publish(status));
+        if (!isInDoubt(decided)) {
+            status = isSuspended && settings.hasProvider() ? decided.pending() : decided;
+            out.add(new QuorumEffect.Publish(status));
+        }
         out.add(new QuorumEffect.Reach(ringId, decided.verdict()));
     }
 
@@ -182,10 +184,7 @@ public final class RingTally {
             } else if (message instanceof QuorumMessage.Reconfigure change) {
                 onReconfigure(said.sender(), change, out);
             } else if (message instanceof QuorumMessage.DeviceReport report) {
-                Optional.ofNullable(deviceReports)
-                        .flatMap(reports -> reports.onDelivered(said.sender(), report))
-                        .ifPresentOrElse(
-                                counted -> rosters.onMessage(said.sender(), counted, out), () -> droppedMessages++);
+                onDeviceReport(said.sender(), report, out);
             } else {
                 rosters.onMessage(said.sender(), message, out);
             }
@@ -195,7 +194,7 @@ public final class RingTally {
             reportDevice(out);
             track(out);
             final QuorumStatus now = decided();
-            if (!isSuspended && !now.equals(status)) {
+            if (!isSuspended && !isInDoubt(now) && !now.equals(status)) {
                 status = now;
                 out.add(new QuorumEffect.Publish(status));
             }
@@ -289,11 +288,11 @@ public final class RingTally {
         }
         final int deviceVotesBefore = device.votes();
         device.configure(changed.device());
-        reportDevice(out);
         settings = rosters.isAgreed() ? changed.with(rosters.agreed()) : changed;
         if (settings.hasProvider()) {
             rosters.want(changed.roster());
             submit(new QuorumMessage.RosterWanted(changed.roster()), out);
+            reportDevice(out);
             if (deviceReports == null && device.votes() != deviceVotesBefore) {
                 submit(new NodeInfo(null, device.votes(), changed.expectedVotes(), 0), out);
             }
@@ -390,16 +389,37 @@ public final class RingTally {
         return wrong;
     }
 
+    private void onDeviceReport(
+            final NodeId sender, final QuorumMessage.DeviceReport report, final Effects<QuorumEffect> out) {
+        if (deviceReports != null && deviceReports.onDelivered(sender, report)) {
+            rosters.onMessage(
+                    sender, new QuorumMessage.DeviceReport(report.ringSeq(), report.flags(), dueDeviceVotes()), out);
+        } else {
+            droppedMessages++;
+        }
+    }
+
+    private int dueDeviceVotes() {
+        final int counted = rosters.deciding().deviceVotes();
+        final int due = deviceReports.votes(counted, rosters.agreed().nodes().isSubsetOf(members));
+        // The ring may need them to agree on the roster without them.
+        return rosters.isChanging() ? Math.max(due, counted) : due;
+    }
+
+    private boolean isInDoubt(final QuorumStatus decided) {
+        return deviceReports != null && deviceReports.isInDoubt(decided.explanation());
+    }
+
     private void reportDevice(final Effects<QuorumEffect> out) {
         if (isSynchronised && deviceReports != null) {
-            deviceReports.next(device, own.deviceVotes()).ifPresent(report -> submit(report, out));
+            deviceReports.next(device, own.deviceVotes() != dueDeviceVotes()).ifPresent(report -> submit(report, out));
         }
     }
 
     /** Renames the device. Returns why this was rejected; null if it was accepted. */
     public DeviceRefusal onDeviceRenamed(final String name, final String newName, final Effects<QuorumEffect> out) {
         final DeviceRefusal wrong = device.rename(name, newName);
-        if (wrong == null && isSynchronised && !isSuspended) {
+        if (wrong == null && status.verdict().state() != QuorumVerdict.State.PENDING) {
             status = decided();
             out.add(new QuorumEffect.Publish(status));
         }
@@ -408,7 +428,7 @@ public final class RingTally {
 
     /** Whether all calls of the device have taken effect, so that a vote that it withdrew may go to another part. */
     public boolean isDeviceInForce() {
-        return isSuspended || deviceReports == null || deviceReports.isInForce(device);
+        return isSuspended || !isSynchronised || deviceReports == null || deviceReports.isInForce(device);
     }
 
     /** Time in ns at which to call {@link #onTime} next; {@code Long.MAX_VALUE} for never. */

@@ -84,4 +84,11 @@ public record Roster(SortedMap<NodeId, Integer> votes, int expectedVotes, TallyM
     boolean hasMostOfItsNodes(final NodeSet nodes) {
         return 2 * nodes().and(nodes).size() > votes.size();
     }
+
+    /** Whether this is the roster of a file whose device has the votes of all nodes but one. */
+    boolean expectsDevice() {
+        return expectedVotes > 1
+                && expectedVotes == 2 * votesOf(nodes()) - 1
+                && modes.with(modes.isTwoNode(), false).equals(TallyModes.PLAIN);
+    }
 }

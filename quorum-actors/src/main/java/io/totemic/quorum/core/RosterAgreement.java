@@ -50,6 +50,7 @@ final class RosterAgreement {
     private long ringSeq;
     private boolean isPossible;
     private boolean isUniform;
+    private boolean hasDevices;
     private List<Claimant> members = List.of();
     private ClusterChoice choice;
     private RosterRecord latest;
@@ -82,6 +83,7 @@ final class RosterAgreement {
 
     /** What this node contributes to the synchronisation of a ring with these capabilities. */
     List<QuorumMessage> contribution(final Capabilities capabilities) {
+        hasDevices = capabilities.has(Capability.QUORUM_DEVICES);
         final List<QuorumMessage> messages = new ArrayList<>(List.of(record, new QuorumMessage.RosterWanted(wanted)));
         if (capabilities.has(Capability.CLUSTER_IDENTITY)) {
             messages.add(new QuorumMessage.Claim(
@@ -274,7 +276,9 @@ final class RosterAgreement {
             return;
         }
         final Roster wish = commonWish();
-        if (current.isQuorate() ? veto().isPresent() : !mayShrinkTo(change == null ? wish : change.roster())) {
+        if (current.isQuorate()
+                ? veto().isPresent()
+                : !mayChangeWithoutQuorum(change == null ? wish : change.roster())) {
             return;
         }
         if (isGuest && latest.number() > 0) {
@@ -338,18 +342,29 @@ final class RosterAgreement {
                 .orElseGet(() -> current.following(roster));
     }
 
-    /** Whether the members may give up the other half of the cluster, as the last of two nodes does. */
-    private boolean mayShrinkTo(final Roster roster) {
-        return vetoes != null
-                && !vetoes.isAnyDamaged()
-                && current.of(wantedBy.firstKey()).deviceVotes() == 0
-                && roster != null
-                && roster.nodes().equals(ring())
-                && latest.number() > 0
-                && latest.agreed()
-                        .isDecidingHalf(Claimant.nodesOf(members.stream()
-                                .filter(member ->
-                                        member.claim().isConfirmed() || latest.hasSameRoster(member.record()))));
+    /**
+     * Whether the members may give up the other half of the cluster, as the last of two nodes does, or lack only the
+     * votes of a device. Either way they share a node with each other ring that may change the roster.
+     */
+    private boolean mayChangeWithoutQuorum(final Roster roster) {
+        if (vetoes == null || vetoes.isAnyDamaged() || roster == null || latest.number() == 0) {
+            return false;
+        }
+        final Roster agreed = latest.agreed();
+        final NodeSet informed = Claimant.nodesOf(members.stream()
+                .filter(member -> member.claim().isConfirmed() || latest.hasSameRoster(member.record())));
+        if (hasDevices && agreed.expectsDevice()) {
+            return !roster.equals(agreed) && agreed.isMajority(informed);
+        }
+        if (hasDevices && current.deviceVotes() > 0) {
+            return !roster.equals(agreed) && agreed.nodes().isSubsetOf(informed);
+        }
+        return roster.nodes().equals(ring()) && agreed.isDecidingHalf(informed);
+    }
+
+    /** Whether the members are about to agree on another roster. */
+    boolean isChanging() {
+        return change != null && deciding().isQuorate();
     }
 
     private void onQuorate(final Effects<QuorumEffect> out) {
@@ -426,12 +441,11 @@ final class RosterAgreement {
         if (choice.isContested()) {
             return RosterNotices.contest(members);
         }
-        if (!(vetoes == null ? deciding() : current).isQuorate() && !mayShrinkTo(roster)) {
+        if (!(vetoes == null ? deciding() : current).isQuorate() && !mayChangeWithoutQuorum(roster)) {
             return RosterNotices.noChangeWithoutQuorum(explanation());
         }
         if (owesQuorumToDevice()) {
-            return "this part is quorate only by the quorum device, which is not enough to change nodes or votes:"
-                    + " bring back a majority of the nodes";
+            return RosterNotices.ONLY_BY_DEVICE;
         }
         if (vetoes != null) {
             // If the files give no quorum, there is none until more nodes have started, and the roster changes then.
@@ -494,11 +508,14 @@ final class RosterAgreement {
         if (veto.isPresent()) {
             notices.add(RosterNotices.veto(veto.get(), latest.agreed(), current.explanation()));
         } else if (change != null) {
-            if (!next.isQuorate() || !(current.isQuorate() || mayShrinkTo(change.roster()))) {
+            if (!next.isQuorate() || !(current.isQuorate() || mayChangeWithoutQuorum(change.roster()))) {
                 notices.add(RosterNotices.openChange(latest.agreed(), change.roster(), explanation()));
             }
         } else if (latest.number() > 0 && !file.equals(latest.agreed())) {
-            notices.add(RosterNotices.otherFile(file, latest.agreed(), explanation()));
+            notices.add(
+                    owesQuorumToDevice()
+                            ? "The file is not in force: " + RosterNotices.ONLY_BY_DEVICE
+                            : RosterNotices.otherFile(file, latest.agreed(), explanation()));
         }
         return notices;
     }

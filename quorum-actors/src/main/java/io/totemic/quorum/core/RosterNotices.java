@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** Tells an operator why votes are not counted as the node's file says, and the command that goes on. */
 final class RosterNotices {
+    static final String ONLY_BY_DEVICE = "this part is quorate only by the quorum device, which is not enough to change"
+            + " nodes or votes; bring back a majority of the nodes";
+
     private RosterNotices() {}
 
     static String otherFile(final Roster file, final Roster agreed, final QuorumExplanation now) {

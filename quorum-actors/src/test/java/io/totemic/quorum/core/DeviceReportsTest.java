@@ -28,13 +28,13 @@ final class DeviceReportsTest {
     @Test
     void shouldWithdrawAVoteThatIsStillOnItsWay() {
         device.poll("Qdevice", true, 1);
-        final DeviceReport cast = reports.next(device, 1).orElseThrow();
+        final DeviceReport cast = reports.next(device, false).orElseThrow();
         device.poll("Qdevice", false, 2);
-        assertThat(reports.next(device, 1)).isEmpty();
+        assertThat(reports.next(device, false)).isEmpty();
         reports.onDelivered(SELF, cast);
         assertThat(reports.isInForce(device)).isFalse();
 
-        final DeviceReport withdrawn = reports.next(device, 1).orElseThrow();
+        final DeviceReport withdrawn = reports.next(device, false).orElseThrow();
         assertThat(withdrawn.flags() & NodeFlags.DEVICE_CAST_VOTE).isZero();
         assertThat(reports.isInForce(device)).isFalse();
         reports.onDelivered(SELF, withdrawn);
@@ -44,7 +44,7 @@ final class DeviceReportsTest {
     @Test
     void shouldNotCountAVoteForAnEarlierRing() {
         assertThat(reports.onDelivered(SELF, new DeviceReport(4, NodeFlags.DEVICE_CAST_VOTE, 1)))
-                .isEmpty();
+                .isFalse();
     }
 
     @Test

@@ -10,13 +10,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.quorum.VoteQuorum;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulatedQuorumDevice;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 
 /** Clusters with a quorum device. {@link Tenants} check throughout that no write is lost and no lock held twice. */
@@ -147,5 +151,69 @@ final class QuorumDeviceTest {
                         .await(cluster.totemic(2).quorum().lease(), LIMIT)
                         .remaining())
                 .isPositive();
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldStillExpectTheDeviceOfANodeThatHasLeft(final SimulatedCluster simulated) {
+        begin(simulated, "");
+        edit(3, ALL_BUT_ONE);
+        cluster.restart(1).runFor(A_WHILE);
+        cluster.partition(nodes(1), nodes(2, 3))
+                .runFor(A_WHILE)
+                .expectQuorate(1)
+                .expectNotQuorate(2, 3);
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void shouldNotReportAVoteThatWasWithdrawnDuringTheSynchronisation(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+        device.freeze(2);
+        cluster.partition(nodes(1, 2), nodes(3, 4)).runFor(Duration.ofSeconds(14));
+        device.disconnect(1);
+        final List<Boolean> decisions = decisionsOf(2);
+        cluster.runFor(Duration.ofSeconds(25)).expectQuorate(3, 4);
+        assertThat(decisions).containsOnly(false);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldKeepQuorumWhenTheDeviceIsRemovedWhileANodeIsDown(final SimulatedCluster simulated) {
+        begin(simulated, ALL_BUT_ONE);
+        cluster.kill(3).runFor(Duration.ofSeconds(15));
+        final List<Boolean> decisions = decisionsOf(1);
+        reload(3, "");
+        cluster.runFor(A_WHILE);
+        assertThat(decisions).containsOnly(true);
+        assertThat(status(1).verdict().expectedVotes()).isEqualTo(3);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldLetAMajorityRemoveADeadDevice(final SimulatedCluster simulated) {
+        begin(simulated, ALL_BUT_ONE);
+        device.disconnect(1, 2);
+        cluster.kill(3).runFor(A_WHILE).expectNotQuorate(1, 2);
+        reload(3, "");
+        cluster.runFor(A_WHILE).expectQuorate(1, 2);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldNotWaitForADeviceThatWasAddedToStoppedNodes(final SimulatedCluster simulated) {
+        begin(simulated, "two_node: 1");
+        device.freeze(1, 2);
+        edit(2, ONE_VOTE);
+        cluster.restart(1, 2).runFor(A_WHILE);
+        expectVotes(2, 3);
+    }
+
+    private List<Boolean> decisionsOf(final int node) {
+        final List<Boolean> decisions = new ArrayList<>();
+        final ActorRef<VoteQuorum.VerdictChanged> listener = cluster.spawn(
+                node,
+                "listener",
+                totemic -> Behaviors.receiveMessage(changed -> {
+                    decisions.add(changed.verdict().isQuorate());
+                    return Behaviors.same();
+                }));
+        cluster.totemic(node).quorum().subscribe(listener);
+        return decisions;
     }
 }
