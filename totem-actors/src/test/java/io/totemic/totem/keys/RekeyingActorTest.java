@@ -29,6 +29,7 @@ import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.link.EpochKeeper;
+import io.totemic.totem.link.FrameCounts;
 import io.totemic.totem.link.FramePublisher;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PassingLinks;
@@ -81,7 +82,12 @@ class RekeyingActorTest {
 
     private FramePublisher publisher() {
         // Sends nothing: the actor only tells the publisher what answers report.
-        final Links none = new PassingLinks(null) {};
+        final Links none = new PassingLinks(null) {
+            @Override
+            public FrameCounts frameCounts() {
+                return new FrameCounts();
+            }
+        };
         return new FramePublisher(none, SELF, new EnvelopeCodec(7, 2_000, ring), 11, new RingTime() {
             @Override
             public long nowNs() {

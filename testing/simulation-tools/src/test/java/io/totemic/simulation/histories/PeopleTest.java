@@ -14,6 +14,7 @@ import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
 import io.totemic.replicated.core.StateLabel;
+import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.storage.FileDisk;
@@ -274,5 +275,27 @@ final class PeopleTest {
 
         cluster.await(cluster.totemic(1).quorum().setExpectedVotes(1), LIMIT);
         serve(1);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldNotCountACloneOfAnOutdatedState(final SimulatedCluster simulated) {
+        begin(simulated, 1, 1, 1);
+        // Its current lives would tell node 2 that the state is outdated.
+        final byte[] lives = cluster.host(2).copyDirectory().get("lives_2");
+        cluster.kill(3).runFor(A_WHILE);
+        serve(1, 2);
+        cluster.kill(1);
+        change(2, directory -> cluster.host(3).copyDirectory().forEach((name, content) -> {
+            if (name.startsWith(SimulatedHost.REPLICAS)) {
+                directory.put(name, content);
+            }
+        }));
+        change(2, directory -> directory.put("lives_2", lives));
+        final long keys = tenants.keys();
+
+        cluster.start(2, 3).runFor(A_WHILE).expectQuorate(2, 3);
+
+        assertThat(tenants.keys()).isEqualTo(keys);
+        serve(1, 2, 3);
     }
 }
