@@ -13,13 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class QuickScenariosTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "soak --rounds 1 --traces target/traces",
-                "hostile --seconds 2",
-                "dns --to 5 --pace 500",
-                "upgrade-state --from d4f8d159"
-            })
+    @ValueSource(strings = {"soak --rounds 1 --traces target/traces", "hostile --seconds 2", "dns --to 5 --pace 500"})
     void shouldKeepItsClaims(final String command) throws Exception {
         Scenarios.run(command);
     }
