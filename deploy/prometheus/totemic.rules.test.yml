@@ -45,3 +45,19 @@ tests:
             exp_annotations:
               summary: "db3:7626 has no quorum"
               description: "Whatever needs quorum has stopped on this node. GET /cluster/quorum says why."
+
+  - name: a standby link to node 2 dies, and node 3 stops
+    interval: 15s
+    input_series:
+      - {series: 'totemic_link_up{job="totemic", instance="db1:7626", link="0", node="2"}', values: "1x24"}
+      - {series: 'totemic_link_up{job="totemic", instance="db1:7626", link="1", node="2"}', values: "1x4 0x20"}
+      - {series: 'totemic_link_up{job="totemic", instance="db1:7626", link="0", node="3"}', values: "1x4 0x20"}
+      - {series: 'totemic_link_up{job="totemic", instance="db1:7626", link="1", node="3"}', values: "1x4 0x20"}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: TotemicLinkDown
+        exp_alerts:
+          - exp_labels: {severity: warning, job: totemic, instance: "db1:7626", link: "1", node: "2"}
+            exp_annotations:
+              summary: "Link 1 from db1:7626 to node 2 is down"
+              description: "Another link still works. Repair this one before that fails too."

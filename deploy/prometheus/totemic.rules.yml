@@ -46,6 +46,14 @@ groups:
           summary: "Links that fail keep nodes off the ring of {{ $labels.instance }}"
           description: "GET /cluster/links names them."
 
+      - alert: TotemicLinkDown
+        expr: totemic_link_up == 0 and ignoring (link) max without (link) (totemic_link_up) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} from {{ $labels.instance }} to node {{ $labels.node }} is down"
+          description: "Another link still works. Repair this one before that fails too."
+
       - alert: TotemicNodePauses
         expr: sum by (job, instance) (rate(totemic_paused_seconds_total[5m])) > 0.02
         for: 5m

@@ -7,11 +7,12 @@ package io.totemic.journal;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkState;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
-    private volatile LinkState link = new LinkState(Map.of(), "");
+    private volatile LinkState link = new LinkState(Map.of(), "", List.of());
     private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
@@ -21,6 +22,11 @@ public final class HostConditions {
     /** The link has opened its port, or found other addresses. */
     public void onLink(final LinkState state) {
         link = state;
+    }
+
+    /** The links, with counters that are up to a second old. */
+    public LinkState links() {
+        return link;
     }
 
     /** The addresses that the link uses. */

@@ -28,6 +28,9 @@ public sealed interface NodeEvent {
      */
     record QuorumChanged(boolean isQuorate, String reason) implements NodeEvent {}
 
+    /** One of several links to a peer has come up or gone down. */
+    record LinkChanged(int link, NodeId peer, boolean isConnected) implements NodeEvent {}
+
     /** A node was lost so often that it cannot return for some time. */
     record Quarantined(NodeId node, long holdNs) implements NodeEvent {}
 

@@ -4,6 +4,8 @@
  */
 package io.totemic.journal;
 
+import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
@@ -55,6 +57,22 @@ public final class NodeJournal {
     public void add(final NodeEvent event) {
         final long atMs = nowMs.getAsLong();
         page.updateAndGet(before -> before.with(event, atMs));
+    }
+
+    /** Takes the state of the links. If there are several, their changes are events. Called by one thread at a time. */
+    public void onLinks(final LinkState state) {
+        final LinkState before = host.links();
+        host.onLink(state);
+        if (state.isRedundant()) {
+            for (final LinkStatus now : state.links()) {
+                if (now.isConnected()
+                        != before.find(now.link(), now.peer())
+                                .filter(LinkStatus::isConnected)
+                                .isPresent()) {
+                    add(new NodeEvent.LinkChanged(now.link(), now.peer(), now.isConnected()));
+                }
+            }
+        }
     }
 
     void addPause(final long lengthNs) {

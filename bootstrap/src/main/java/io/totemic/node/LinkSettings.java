@@ -10,6 +10,7 @@ import io.totemic.aeron.ReceiveBuffer;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.TransportConfig;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkPlan;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -53,8 +54,7 @@ final class LinkSettings {
         final TransportConfig transport = config.transport();
         return new AeronLinkSettings(
                 self,
-                NodeSettings.addresses(config.nodeList().nodes()),
-                port,
+                LinkPlan.of(config.links(), config.nodeList().nodes()),
                 netmtu,
                 window.windowBytes(),
                 switch (transport.dataDestination()) {

@@ -26,12 +26,14 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.totem.link.LinkState;
 import io.totemic.totem.reload.Reloading;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -248,7 +250,18 @@ public final class NodeFacade implements TotemicNode {
     @Override
     @InternalApi
     public CompletionStage<String> refusalOf(final ClusterConfig next) {
-        return quorum.refusalOf(next);
+        return quorum.refusalOf(next).thenApply(refusal -> refusal.isEmpty() ? lostPeers(next) : refusal);
+    }
+
+    /** A reload must not split the cluster by removing the only link that works. */
+    private String lostPeers(final ClusterConfig next) {
+        final LinkState links = journal().host().links();
+        final SortedSet<NodeId> lost = links.reachedOver(link -> true);
+        lost.removeAll(links.reachedOver(next.links().numbers()::contains));
+        lost.retainAll(next.nodeList().nodeIds());
+        return lost.isEmpty() || !links.isRedundant()
+                ? ""
+                : "node " + self() + " reaches the nodes " + lost + " only over links that would be removed";
     }
 
     @Override

@@ -39,6 +39,7 @@ import io.totemic.totem.link.FrameAdapter;
 import io.totemic.totem.link.FrameCounters;
 import io.totemic.totem.link.FrameIntake;
 import io.totemic.totem.link.FramePublisher;
+import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.reload.ReloadActor;
 import io.totemic.totem.reload.Reloading;
 import java.time.Duration;
@@ -343,7 +344,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
     private void changeNodes() {
         final NodeSet configured = settings.membership().configured();
-        runtime.transport().links().change(settings.addresses());
+        runtime.transport().links().change(LinkPlan.of(settings.links(), settings.configured()));
         frames.change(configured, settings.totem().timers().tokenNs());
         publisher.notifyNodes(settings.nodelist());
         keys.ifPresent(service -> service.change(settings.membership()));

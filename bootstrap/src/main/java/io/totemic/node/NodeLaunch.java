@@ -120,7 +120,7 @@ record NodeLaunch(
 
     private void watchHost(final Transport transport) {
         journal.meter().readFramesFrom(transport.links().frameCounts());
-        transport.onState(journal.host()::onLink);
+        transport.onState(journal::onLinks);
         if (system.settings().config().getBoolean("totemic.last-will")) {
             final Runnable dismiss = transport.depositWill(journal.host()::onWill);
             // Dismissed only after an orderly leave. A process whose node has failed may continue without it, and so

@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.aeron.AeronLinks;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.LinksConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.QuorumConfig;
 import io.totemic.config.TotemConfig;
@@ -31,8 +32,11 @@ import io.totemic.totem.core.LossLimits;
 import io.totemic.totem.core.TokenTimers;
 import io.totemic.totem.core.TotemSettings;
 import io.totemic.totem.keys.core.KeyAgreement;
+import io.totemic.totem.link.LinkAddresses;
+import io.totemic.totem.link.LinkPlan;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,6 +54,7 @@ import java.util.concurrent.TimeUnit;
  * @param quorum settings of votequorum
  * @param groups settings of the group service
  * @param isFenced whether something else fences lost nodes
+ * @param links the links that are used
  */
 @InternalApi
 public record NodeSettings(
@@ -61,7 +66,8 @@ public record NodeSettings(
         TotemSettings totem,
         VoteQuorumSettings quorum,
         CpgSettings groups,
-        boolean isFenced) {
+        boolean isFenced,
+        LinksConfig links) {
 
     /**
      * How frames are encrypted.
@@ -151,7 +157,8 @@ public record NodeSettings(
                         0),
                 quorumSettings(config, self),
                 CpgSettings.DEFAULT,
-                config.quorum().isFenced());
+                config.quorum().isFenced(),
+                config.links());
     }
 
     /**
@@ -183,7 +190,8 @@ public record NodeSettings(
                         totem.initialSeq()),
                 next.quorum(),
                 groups,
-                isFenced);
+                isFenced,
+                next.links());
     }
 
     /**
@@ -191,11 +199,16 @@ public record NodeSettings(
      * May block, see {@link AeronLinks#refusalOf}.
      */
     Optional<String> addressRefusal(final ClusterConfig next) {
-        return next.nodeList()
-                .find(self.nodeId())
-                .map(NodeConfig::address)
-                .filter(address -> !address.equals(self.address()))
-                .flatMap(address -> AeronLinks.refusalOf(address, next.totem().mcastPort()));
+        return next.nodeList().find(self.nodeId()).flatMap(node -> next.links().all().stream()
+                .filter(link -> !isListening(node.addressOn(link.number()), link.port()))
+                .flatMap(link -> AeronLinks.refusalOf(node.addressOn(link.number()), link.port()).stream())
+                .findFirst());
+    }
+
+    private boolean isListening(final String address, final int port) {
+        return links.all().stream()
+                .anyMatch(link ->
+                        link.port() == port && self.addressOn(link.number()).equals(address));
     }
 
     /** The votequorum settings of {@code self}, for its start and after the configuration was read again. */
@@ -250,10 +263,29 @@ public record NodeSettings(
         return totem.flow().maxPayloadBytes() + EnvelopeCodec.OVERHEAD + 2 * FrameLayout.MCAST_HEADER_LENGTH;
     }
 
-    /** A copy with the nodes of another nodelist, which contains this node. Votes remain. */
+    /**
+     * A copy with the nodes of another nodelist, which contains this node. Votes remain. That list has the addresses of
+     * one link, so nodes keep those on the others, and new nodes have none there.
+     */
     NodeSettings withNodes(final List<Nodelist.Entry> nodelist) {
+        final Map<NodeId, LinkAddresses> known = LinkPlan.of(links, configured).nodes();
+        final LinkAddresses none = new LinkAddresses(List.of());
+        // The others may have removed the lowest link.
+        final int link = links.numbers().stream()
+                .filter(each -> nodelist.stream()
+                        .anyMatch(entry ->
+                                known.getOrDefault(entry.node(), none).on(each).equals(entry.address())))
+                .findFirst()
+                .orElse(self.link());
         final List<NodeConfig> nodes = nodelist.stream()
-                .map(entry -> new NodeConfig(entry.node(), entry.name(), List.of(entry.address()), 1))
+                .map(entry -> new NodeConfig(
+                        entry.node(),
+                        entry.name(),
+                        known.getOrDefault(entry.node(), none)
+                                .with(link, entry.address())
+                                .byLink(),
+                        link,
+                        1))
                 .toList();
         return new NodeSettings(
                 nodes.stream()
@@ -267,7 +299,8 @@ public record NodeSettings(
                 totem,
                 quorum,
                 groups,
-                isFenced);
+                isFenced,
+                links);
     }
 
     /** The nodelist, as other nodes receive it. */
@@ -296,31 +329,40 @@ public record NodeSettings(
     /** A copy with encrypted frames. */
     public NodeSettings with(final Protection newProtection) {
         return new NodeSettings(
-                self, configured, clusterId, Optional.of(newProtection), membership, totem, quorum, groups, isFenced);
+                self,
+                configured,
+                clusterId,
+                Optional.of(newProtection),
+                membership,
+                totem,
+                quorum,
+                groups,
+                isFenced,
+                links);
     }
 
     /** A copy with other settings of the membership protocol. */
     public NodeSettings with(final MembershipSettings newMembership) {
         return new NodeSettings(
-                self, configured, clusterId, protection, newMembership, totem, quorum, groups, isFenced);
+                self, configured, clusterId, protection, newMembership, totem, quorum, groups, isFenced, links);
     }
 
     /** A copy with other settings of message ordering. */
     public NodeSettings with(final TotemSettings newTotem) {
         return new NodeSettings(
-                self, configured, clusterId, protection, membership, newTotem, quorum, groups, isFenced);
+                self, configured, clusterId, protection, membership, newTotem, quorum, groups, isFenced, links);
     }
 
     /** A copy with other settings of votequorum. */
     public NodeSettings with(final VoteQuorumSettings newQuorum) {
         return new NodeSettings(
-                self, configured, clusterId, protection, membership, totem, newQuorum, groups, isFenced);
+                self, configured, clusterId, protection, membership, totem, newQuorum, groups, isFenced, links);
     }
 
     /** A copy with other settings of the group service. */
     public NodeSettings with(final CpgSettings newGroups) {
         return new NodeSettings(
-                self, configured, clusterId, protection, membership, totem, quorum, newGroups, isFenced);
+                self, configured, clusterId, protection, membership, totem, quorum, newGroups, isFenced, links);
     }
 
     private static long nanos(final int millis) {

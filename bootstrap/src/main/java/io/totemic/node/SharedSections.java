@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * The part of {@code totemic.cluster} that is the same on all nodes, and that one node proposes to the others: nodes,
- * quorum options, timers and limits. It is sent as JSON, which, unlike HOCON, cannot refer to files or to the
+ * links, quorum options, timers and limits. It is sent as JSON, which, unlike HOCON, cannot refer to files or to the
  * environment of its reader.
  */
 final class SharedSections {
@@ -27,7 +27,6 @@ final class SharedSections {
     private static final List<String> OWN = List.of(
             "totem.cluster_name",
             "totem.netmtu",
-            "totem.interface",
             "totem.secauth",
             "totem.crypto_cipher",
             "totem.crypto_hash",

@@ -86,21 +86,33 @@ public record ClusterConfig(
         return CorosyncConfParser.parse("corosync.conf", text).orThrow();
     }
 
+    /** The links that are used; at least one. */
+    public LinksConfig links() {
+        final List<LinkConfig> complete = transport.links().all().stream()
+                .filter(link -> nodeList.nodes().stream()
+                        .noneMatch(node -> node.addressOn(link.number()).isEmpty()))
+                .toList();
+        return complete.size() > 1 && transport.dataDestination() != DataDestination.MULTICAST
+                ? new LinksConfig(transport.links().mode(), complete)
+                : LinksConfig.of(nodeList.nodes().get(0).link(), totem.mcastPort());
+    }
+
     /**
-     * These settings with the nodes, quorum options, timers and limits of {@code proposed}. What a node decides for
-     * itself, and what only a restart can change, stays as it is; except the quorum provider and device, which
+     * These settings with the nodes, links, quorum options, timers and limits of {@code proposed}. What a node decides
+     * for itself, and what only a restart can change, stays as it is; except the quorum provider and device, which
      * {@link ConfigEdition#changesTo} refuses to change.
      */
     @InternalApi
     public ClusterConfig changedTo(final ClusterConfig proposed) {
+        final LinksConfig next = proposed.links().withPortsOf(links());
         return new ClusterConfig(
-                proposed.totem.withIdentityOf(totem),
+                proposed.totem.withIdentityOf(totem, next.all().get(0).port()),
                 proposed.nodeList,
                 proposed.quorum,
                 logging,
                 system,
                 protection,
-                transport,
+                transport.with(next),
                 notices);
     }
 

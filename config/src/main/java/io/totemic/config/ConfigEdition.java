@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * A configuration file as it was at one time, which can be compared with a later edition.
@@ -25,6 +27,7 @@ import java.util.TreeMap;
 public record ConfigEdition(String file, String text, ClusterConfig config) {
 
     private static final String LOGGING = "logging";
+    private static final String PORT = "totem.interface.mcastport";
     private static final String SECRET = "totem.key";
 
     /** Whether programs may connect, which is not part of {@link ClusterConfig}, and its default. */
@@ -98,6 +101,7 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
                 refuse(setting, later, written, changes);
             }
         }
+        refuseLinks(later, written, changes);
         if (!valueOf(CLIENTS).equals(later.valueOf(CLIENTS))) {
             refuse(written, List.of(CLIENTS), changes);
         }
@@ -110,13 +114,39 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
         return changes;
     }
 
+    /** Links can be added and removed as long as one remains. Each keeps its port. */
+    private void refuseLinks(
+            final ConfigEdition later, final List<ConfigProblem> written, final List<ConfigChange> changes) {
+        final LinksConfig next = later.config.links();
+        final List<LinkConfig> moved = new ArrayList<>(next.all());
+        moved.removeAll(next.withPortsOf(config.links()).all());
+        final Consumer<ConfigProblem> refusal = problem -> changes.add(new ConfigChange.NeedsRestart(problem));
+        if (later.config.transport().dataDestination() == DataDestination.MULTICAST
+                && later.config.transport().links().all().size()
+                        > Math.max(1, config.transport().links().all().size())) {
+            refusal.accept(new ConfigProblem(
+                    later.file, 0, "nodelist", "adds a link, but totemic.data_destination: multicast allows only one"));
+        } else if (!moved.isEmpty()
+                && Collections.disjoint(next.numbers(), config.links().numbers())) {
+            refusal.accept(new ConfigProblem(
+                    later.file,
+                    0,
+                    "nodelist",
+                    "keeps none of the links " + config.links().numbers()
+                            + ": add the new link first, and remove the old one by another reload"));
+        } else if (!moved.isEmpty() && !refuse(written, List.of(PORT), changes)) {
+            refusal.accept(new ConfigProblem(
+                    later.file, 0, PORT, "would be " + moved.get(0).port() + RestartSetting.remedyFor(PORT)));
+        }
+    }
+
     private static void refuse(
             final RestartSetting setting,
             final ConfigEdition later,
             final List<ConfigProblem> written,
             final List<ConfigChange> changes) {
         if (!refuse(written, setting.keys(), changes)) {
-            // It follows from other settings, as the default of a port does from the link that is used.
+            // It follows from other settings, as the multicast group does from the name of the cluster.
             changes.add(new ConfigChange.NeedsRestart(new ConfigProblem(
                     later.file,
                     0,
@@ -140,6 +170,7 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
     private boolean isSameCluster(final ClusterConfig later) {
         return config.totem().equals(later.totem())
                 && config.quorum().equals(later.quorum())
+                && config.links().equals(later.links())
                 && nodes(config).equals(nodes(later));
     }
 
@@ -149,7 +180,13 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
         for (final NodeConfig node : config.nodeList().nodes()) {
             nodes.put(
                     node.nodeId(),
-                    new NodeConfig(node.nodeId(), node.name(), List.of(node.address()), node.quorumVotes()));
+                    new NodeConfig(
+                            node.nodeId(),
+                            node.name(),
+                            config.links().numbers().stream()
+                                    .map(node::addressOn)
+                                    .toList(),
+                            node.quorumVotes()));
         }
         return nodes;
     }

@@ -4,7 +4,6 @@
  */
 package io.totemic.config;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +36,9 @@ public final class CorosyncConfParser {
         final List<ConfSection> totemSections = file.all("totem");
         final SectionValues totemValues = SectionValues.of(findings, "totem", totemSections);
         final NodeListSection nodeList = new NodeListSection(findings, totemValues, file.all("nodelist.node"));
-        final SectionValues link = valuesOfLink(findings, file.all("totem.interface"), nodeList.link());
+        final InterfaceSections interfaces =
+                new InterfaceSections(findings, totemValues, file.all("totem.interface"), nodeList.links());
+        final SectionValues link = interfaces.first();
         SectionValues.of(findings, "nodelist", file.all("nodelist"));
         final LoggingSection logging = new LoggingSection(findings, file);
         final SectionValues system = SectionValues.of(findings, "system", file.all("system"));
@@ -57,6 +58,8 @@ public final class CorosyncConfParser {
         final ProtectionSection protection = new ProtectionSection(findings, totemValues);
 
         nodeList.check(reader.isIntact());
+        nodeList.noticeUnusedLinks(transport.isUsingMulticast());
+        interfaces.check();
         transport.check();
         if (reader.isIntact()) {
             if (totemSections.isEmpty()) {
@@ -79,38 +82,8 @@ public final class CorosyncConfParser {
                 logging.build(),
                 new SystemConfig(system.text("state_dir")),
                 protection.build(),
-                transport.build(totemConfig.clusterName()),
+                transport.build(totemConfig.clusterName(), interfaces.build(totemConfig.tokenMs())),
                 findings.notices());
         return new ParsedConfig(List.of(), findings.notices(), Optional.of(config));
-    }
-
-    /** Values of the link that is used. Keys of other links are validated but have no effect. */
-    private static SectionValues valuesOfLink(
-            final Findings findings, final List<ConfSection> interfaces, final int link) {
-        final List<ConfSection> used = new ArrayList<>();
-        for (final ConfSection section : interfaces) {
-            if (linkOf(section).equals(Integer.toString(link))) {
-                used.add(section);
-            } else {
-                SectionValues.of(findings, section.path(), List.of(section));
-                findings.notice(
-                        section.line(), section.path(), "the section has no effect: only link " + link + " is used");
-            }
-        }
-        final SectionValues values = SectionValues.of(findings, "totem.interface", used);
-        if (values.isSet("ringnumber")) {
-            findings.notice(values.line("ringnumber"), "totem.interface.ringnumber", "is the old name of linknumber");
-        }
-        return values;
-    }
-
-    private static String linkOf(final ConfSection section) {
-        String link = "0";
-        for (final ConfSection.Entry entry : section.entries()) {
-            if (entry.name().equals("linknumber") || entry.name().equals("ringnumber")) {
-                link = entry.value().replaceFirst("^[+]?0*(?=[0-9])", "");
-            }
-        }
-        return link;
     }
 }

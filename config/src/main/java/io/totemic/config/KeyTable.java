@@ -74,18 +74,29 @@ final class KeyTable {
             key | string | | | | The key itself, 128 to 4096 bytes; keyfile takes precedence. Anyone who can read the configuration knows the key.
             transport | word | | | knet, udpu, udp | Accepted for compatibility; frames are always sent over Aeron UDP.
             clear_node_high_bit | string | | no | | With yes, ids derived from addresses have 31 bits.
+            link_mode | word | | passive | passive, active, rr | With several links, passive sends over the best one that is up, and active over all. rr is treated as passive.
+            rrp_mode | string | | | | Old name of link_mode. none is treated as passive.
+            rrp_problem_count_timeout | u32 | ms | 2000 | 0, 1..4294967295 | A link that fails again before it has been up for this time is flapping, and must work for longer each time before it is trusted. Too small: each flap delays messages. Too large: frames take two links for longer.
+            rrp_problem_count_threshold | u32 | | 10 | 0, 1..4294967295 | If this or rrp_token_expired_timeout is set, their product is the default of knet_ping_timeout. Too small or too large: as that key.
+            rrp_token_expired_timeout | u32 | ms | 47 | 0, 1..4294967295 | See rrp_problem_count_threshold. Too small: a slow link is down. Too large: a failure is reported late.
+            rrp_autorecovery_check_timeout | u32 | ms | | 0, 1..4294967295 | If set, the default of knet_ping_interval. Too small: a link is trusted early. Too large: a repaired link stays down for long.
 
             [totem.interface]
-            linknumber | u8 | | 0 | 0..7 | Link that the section describes; only the lowest link on which all nodes have an address is used.
+            linknumber | u8 | | 0 | 0..7 | Link that the section describes.
             ringnumber | u8 | | 0 | 0..7 | Old name of linknumber.
             mcastport | u16 | | 5405 | 0, 1..65535 | UDP port of the node; must be the same on all nodes. On a link other than 0, the link number is added to the default.
             mcastaddr | string | | 239.192.x.y, from cluster_name | | IPv4 multicast group of data frames. Has no effect without totemic.data_destination: multicast. An even last octet is incremented, because the transport requires an odd one.
+            knet_link_priority | u8 | | 1 | 0..255 | In passive mode, the link with the highest priority is preferred, and among equals the lowest number.
+            knet_ping_interval | u32 | ms | token / (2 * knet_pong_count) | 0, 1..4294967295 | Time between the answers that count towards knet_pong_count. Pings are sent at least every 100 ms. Too small: a link is trusted early. Too large: a repaired link stays down for long.
+            knet_ping_timeout | u32 | ms | token / knet_pong_count | 0, 1..4294967295 | Time without an answer after which the link is down. Traffic moves to another link without waiting for it. Too small: a slow link is down. Too large: a failure is reported late.
+            knet_ping_precision | u32 | samples | 2048 | 0, 1..4294967295 | Samples in the mean latency. Too small: the mean jumps. Too large: it follows changes slowly.
+            knet_pong_count | u32 | | 2 | 0, 1..4294967295 | Answers after which a link that was down is up. Too small: a link is trusted early. Too large: a repaired link stays down for long.
 
             [nodelist.node]
             nodeid | u32 | | | 1..4294967295 | Unique id of the node. Required, unless transport is udp or udpu and the address is an IPv4 address, which is then used as the id.
             name | string | | | | Host name of the node.
             ring0_addr | string | | | | IP address or host name of the node on link 0, unique in the list. Required, unless all nodes have an address on another link.
-            ringX_addr | string | | | | The same for link X, 1 to 7. Only the lowest link on which all nodes have an address is used.
+            ringX_addr | string | | | | The same for link X, 1 to 7. A link is used if all nodes have an address on it.
             quorum_votes | u32 | votes | 1 | 0..1000000 | Votes of the node. Too small: the node does not count. Too large: the others cannot be quorate without it.
 
             [quorum]
@@ -160,18 +171,12 @@ final class KeyTable {
             [totem]
             nodeid | u32 | | obsolete; ids come from nodelist.node
             threads | u32 | | obsolete; there are no encryption threads
-            rrp_mode | string | | obsolete; there is no redundant ring protocol
-            rrp_problem_count_timeout | u32 | | obsolete; there is no redundant ring protocol
-            rrp_problem_count_threshold | u32 | | obsolete; there is no redundant ring protocol
-            rrp_problem_count_mcast_threshold | u32 | | obsolete; there is no redundant ring protocol
-            rrp_token_expired_timeout | u32 | | obsolete; there is no redundant ring protocol
-            rrp_autorecovery_check_timeout | u32 | | obsolete; there is no redundant ring protocol
+            rrp_problem_count_mcast_threshold | u32 | | links are judged by pings, not by counts of messages
             vsftype | string | | obsolete; there is no filter before votequorum
             downcheck | u32 | 0, 30..1000000000 | the transport keeps its socket when an interface goes down, and needs no check to use it again
             ip_version | word | ipv4, ipv6, ipv4-6, ipv6-4 | addresses are resolved by the JVM
             ip_dscp | string | | the transport does not mark its datagrams
             block_unlisted_ips | bool | | frames of unknown nodes are always dropped
-            link_mode | word | passive, active, rr | only one link is used
             knet_pmtud_interval | u32 | | there is no knet
             knet_mtu | u32 | | there is no knet
             knet_compression_model | string | | there is no knet
@@ -182,11 +187,6 @@ final class KeyTable {
             bindnetaddr | string | | addresses come from nodelist.node
             broadcast | string | | the transport has no broadcast
             ttl | u8 | | the transport's own time to live is used
-            knet_link_priority | u8 | | there is no knet
-            knet_ping_interval | u32 | | there is no knet
-            knet_ping_timeout | u32 | | there is no knet
-            knet_ping_precision | u32 | | there is no knet
-            knet_pong_count | u32 | | there is no knet
             knet_transport | string | | there is no knet
 
             [quorum]

@@ -17,7 +17,7 @@ import java.util.Objects;
  * @param name host name of the node; empty if not set
  * @param ringAddresses unresolved IP addresses or host names, indexed by link: the first is ring0_addr. An empty string
  *     for a link without an address
- * @param link the link that is used; it has an address
+ * @param link the lowest link that is used; it has an address
  * @param quorumVotes votes of the node, at least 0
  */
 public record NodeConfig(NodeId nodeId, String name, List<String> ringAddresses, int link, int quorumVotes) {
@@ -40,8 +40,13 @@ public record NodeConfig(NodeId nodeId, String name, List<String> ringAddresses,
         this(nodeId, name, ringAddresses, 0, quorumVotes);
     }
 
-    /** The address on the link that is used. */
+    /** The address on the lowest link that is used. */
     public String address() {
         return ringAddresses.get(link);
+    }
+
+    /** The address on a link; empty if the node has none there. */
+    public String addressOn(final int number) {
+        return number < ringAddresses.size() ? ringAddresses.get(number) : "";
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 final class NodeListSection {
 
-    private static final int LINKS = 8;
+    private static final int LINKS = LinkConfig.LINKS_MAX;
 
     private static final long HIGH_BIT = 1L << 31;
 
@@ -25,6 +25,7 @@ final class NodeListSection {
     private final SectionValues totem;
     private final List<ConfSection> sections;
     private final List<SectionValues> nodes = new ArrayList<>();
+    private final List<Integer> links;
     private final int link;
 
     NodeListSection(final Findings findings, final SectionValues totem, final List<ConfSection> sections) {
@@ -34,14 +35,21 @@ final class NodeListSection {
         for (final ConfSection section : sections) {
             nodes.add(SectionValues.of(findings, section.path(), List.of(section)));
         }
-        link = IntStream.range(0, LINKS)
+        final List<Integer> complete = IntStream.range(0, LINKS)
                 .filter(each ->
                         nodes.stream().noneMatch(node -> addressOf(node, each).isEmpty()))
-                .findFirst()
-                .orElse(0);
+                .boxed()
+                .toList();
+        links = nodes.isEmpty() || complete.isEmpty() ? List.of(0) : complete;
+        link = links.get(0);
     }
 
-    /** The link that is used: the lowest one on which all nodes have an address. */
+    /** The links on which all nodes have an address. */
+    List<Integer> links() {
+        return links;
+    }
+
+    /** The lowest of them. */
     int link() {
         return link;
     }
@@ -88,16 +96,17 @@ final class NodeListSection {
                 }
                 reportTwice(line, node.path("nodeid"), Long.toString(id), lineOfId.putIfAbsent(id, line));
             }
-            final String key = addressKey(link);
-            if (!node.text(key).isEmpty()) {
-                final String address = node.text(key).toLowerCase(Locale.ROOT);
-                reportTwice(
-                        node.line(key),
-                        node.path(key),
-                        node.text(key),
-                        lineOfAddress.putIfAbsent(address, node.line(key)));
+            for (final int each : links) {
+                final String key = addressKey(each);
+                if (!node.text(key).isEmpty()) {
+                    final String address = each + " " + node.text(key).toLowerCase(Locale.ROOT);
+                    reportTwice(
+                            node.line(key),
+                            node.path(key),
+                            node.text(key),
+                            lineOfAddress.putIfAbsent(address, node.line(key)));
+                }
             }
-            noticeFurtherLinks(node);
         }
     }
 
@@ -139,11 +148,19 @@ final class NodeListSection {
         }
     }
 
-    private void noticeFurtherLinks(final SectionValues node) {
-        for (int further = 0; further < LINKS; further++) {
-            final String key = addressKey(further);
-            if (further != link && node.isSet(key)) {
-                findings.notice(node.line(key), node.path(key), "has no effect: only link " + link + " is used");
+    void noticeUnusedLinks(final boolean isMulticast) {
+        for (final SectionValues node : nodes) {
+            for (int each = 0; each < LINKS; each++) {
+                final String key = addressKey(each);
+                if (node.isSet(key) && !links.contains(each)) {
+                    findings.notice(
+                            node.line(key),
+                            node.path(key),
+                            "has no effect: not all nodes have an address on link " + each);
+                } else if (node.isSet(key) && isMulticast && each != link) {
+                    findings.notice(
+                            node.line(key), node.path(key), "has no effect: multicast data uses only link " + link);
+                }
             }
         }
     }
@@ -152,12 +169,12 @@ final class NodeListSection {
     NodeListConfig build() {
         final List<NodeConfig> built = new ArrayList<>();
         for (final SectionValues node : nodes) {
-            int links = LINKS;
-            while (links > 1 && addressOf(node, links - 1).isEmpty()) {
-                links--;
+            int count = LINKS;
+            while (count > 1 && addressOf(node, count - 1).isEmpty()) {
+                count--;
             }
             final List<String> addresses = new ArrayList<>();
-            for (int each = 0; each < links; each++) {
+            for (int each = 0; each < count; each++) {
                 addresses.add(addressOf(node, each));
             }
             built.add(new NodeConfig(

@@ -31,11 +31,6 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
             of(config -> config.totem().clusterName(), "totem.cluster_name"),
             of(config -> config.totem().netmtuBytes(), "totem.netmtu"),
             of(
-                    config -> config.totem().mcastPort(),
-                    "totem.interface.mcastport",
-                    "totem.interface.linknumber",
-                    "totem.interface.ringnumber"),
-            of(
                     config -> config.protection().isOn() ? config.protection().suite() : "off",
                     "totem.secauth",
                     "totem.crypto_cipher",

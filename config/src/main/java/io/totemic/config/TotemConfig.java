@@ -38,7 +38,7 @@ import java.util.Objects;
  * @param missCountConst number of token visits before a missing message is requested again
  * @param netmtuBytes maximum length of a frame
  * @param cancelTokenHoldOnRetransmit whether a requested retransmission ends the token hold
- * @param mcastPort UDP port of the link that is used
+ * @param mcastPort UDP port of the lowest link
  * @param configVersion version of the file, unsigned; 0 if it has none
  */
 public record TotemConfig(
@@ -169,7 +169,7 @@ public record TotemConfig(
     }
 
     /** These settings with the cluster, port and frames of {@code running}, which cannot change while a node runs. */
-    TotemConfig withIdentityOf(final TotemConfig running) {
+    TotemConfig withIdentityOf(final TotemConfig running, final int port) {
         return new TotemConfig(
                 version,
                 running.clusterName,
@@ -195,7 +195,7 @@ public record TotemConfig(
                 missCountConst,
                 running.netmtuBytes,
                 cancelTokenHoldOnRetransmit,
-                running.mcastPort,
+                port,
                 configVersion);
     }
 

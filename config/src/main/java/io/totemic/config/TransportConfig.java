@@ -4,6 +4,7 @@
  */
 package io.totemic.config;
 
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -14,14 +15,39 @@ import java.util.Objects;
  * @param multicastAddress IPv4 multicast group for data frames, with an odd last octet; used only with
  *     {@link DataDestination#MULTICAST}
  * @param driverDirectory directory of the media driver; empty for the default
+ * @param links the links on which all nodes have an address, if there are several; {@link ClusterConfig#links()} has
+ *     those that are used
  */
 public record TransportConfig(
-        IdleStrategy idleStrategy, DataDestination dataDestination, String multicastAddress, String driverDirectory) {
+        IdleStrategy idleStrategy,
+        DataDestination dataDestination,
+        String multicastAddress,
+        String driverDirectory,
+        LinksConfig links) {
 
     public TransportConfig {
         Objects.requireNonNull(idleStrategy, "idleStrategy");
         Objects.requireNonNull(dataDestination, "dataDestination");
         Objects.requireNonNull(multicastAddress, "multicastAddress");
         Objects.requireNonNull(driverDirectory, "driverDirectory");
+        links = links.isRedundant() ? links : new LinksConfig(LinkMode.PASSIVE, List.of());
+    }
+
+    /** Settings for a single link. */
+    public TransportConfig(
+            final IdleStrategy idleStrategy,
+            final DataDestination dataDestination,
+            final String multicastAddress,
+            final String driverDirectory) {
+        this(
+                idleStrategy,
+                dataDestination,
+                multicastAddress,
+                driverDirectory,
+                new LinksConfig(LinkMode.PASSIVE, List.of()));
+    }
+
+    TransportConfig with(final LinksConfig newLinks) {
+        return new TransportConfig(idleStrategy, dataDestination, multicastAddress, driverDirectory, newLinks);
     }
 }

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * Section totemic and the multicast group of the link that is used. Source: corosync.conf(5),
+ * Section totemic and the multicast group of the lowest link. Source: corosync.conf(5),
  * totem.interface.mcastaddr.
  */
 final class TransportSection {
@@ -49,17 +49,18 @@ final class TransportSection {
     }
 
     /** Creates the settings. Must be called only if there are no problems. */
-    TransportConfig build(final String clusterName) {
+    TransportConfig build(final String clusterName, final LinksConfig links) {
         final String address =
                 isMulticast(link.text("mcastaddr")) ? link.text("mcastaddr") : derivedAddress(clusterName);
         return new TransportConfig(
                 IdleStrategy.of(totemic.text("idle_strategy")),
                 DataDestination.valueOf(totemic.text("data_destination").toUpperCase(Locale.ROOT)),
                 withOddLastOctet(address),
-                totemic.text("aeron_dir"));
+                totemic.text("aeron_dir"),
+                links);
     }
 
-    private boolean isUsingMulticast() {
+    boolean isUsingMulticast() {
         return totemic.text("data_destination").equals("multicast");
     }
 

@@ -134,9 +134,8 @@ class ConfigEditionTest {
         assertThat(ConfigEdition.of("c.conf", TEXT).changesTo(ConfigEdition.of("c.conf", other)))
                 .filteredOn(ConfigChange.NeedsRestart.class::isInstance)
                 .map(change -> ((ConfigChange.NeedsRestart) change).setting().toString())
-                .containsExactly("c.conf: totem.interface.mcastport would be 5406, which needs a restart of all nodes:"
-                        + " stop them together,"
-                        + " as a rolling restart loses quorum");
+                .containsExactly("c.conf: nodelist keeps none of the links [0]: add the new link first, and remove the"
+                        + " old one by another reload");
     }
 
     @Test

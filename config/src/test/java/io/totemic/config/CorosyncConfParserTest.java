@@ -261,7 +261,7 @@ final class CorosyncConfParserTest {
                 ClusterConfig.fromText(Texts.cluster(1).replace("nodeid: 1", "nodeid: 1\nring2_addr: c"));
 
         assertThat(config.nodeList().nodes().get(0).ringAddresses()).containsExactly("127.0.0.1", "", "c");
-        assertThat(config.notices()).extracting(ConfigNotice::key).containsExactly("nodelist.node.ring2_addr");
+        assertThat(config.links().numbers()).containsExactly(0, 2);
     }
 
     /** Happens when link 0 has been removed from a running cluster, or when a node has no address on it yet. */
@@ -276,11 +276,7 @@ final class CorosyncConfParserTest {
         assertThat(config.totem().mcastPort()).isEqualTo(5407);
         assertThat(config.notices())
                 .extracting(ConfigNotice::key)
-                .containsExactly(
-                        "totem.interface.ttl",
-                        "nodelist.node.ring0_addr",
-                        "nodelist.node.ring3_addr",
-                        "nodelist.node.ring3_addr");
+                .containsExactly("totem.interface.ttl", "nodelist.node.ring0_addr");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
 import io.totemic.config.CorosyncConfParser;
+import io.totemic.config.LinkConfig;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
@@ -38,7 +39,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
 
     /** Settings without effect on which a cluster may depend, by a pattern of their keys, with the remedies. */
     private static final Map<String, String> MISSED = Map.of(
-            ".*ring\\d_addr", "bond the interfaces if the cluster must survive the loss of one network",
+            ".*ring\\d_addr", "give all nodes an address on this link, and do not use multicast",
             "totem\\.ip_version", "write addresses into the nodelist if the names have both families",
             "totem\\.interface\\.knet_transport", "let UDP through the firewall",
             "resources.*", "if Corosync feeds a watchdog, let systemd do that (RuntimeWatchdogSec)",
@@ -80,7 +81,9 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                     "file",
                     file + " has this host as node " + self + " of "
                             + config.nodeList().nodes().size());
-            examineAddresses(config, self);
+            for (final LinkConfig link : config.links().all()) {
+                examineAddresses(config, self, link);
+            }
             examineState(config, self);
         } catch (final StartFailure unlisted) {
             diagnosis.obstacle("file", unlisted.getMessage(), "give exactly one node an address of this host");
@@ -117,29 +120,31 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
         }
     }
 
-    private void examineAddresses(final ClusterConfig config, final NodeId self) {
+    private void examineAddresses(final ClusterConfig config, final NodeId self, final LinkConfig link) {
         final List<NodeConfig> onLoopback = new ArrayList<>();
         for (final NodeConfig node : config.nodeList().nodes()) {
             try {
-                if (Stream.of(InetAddress.getAllByName(node.address())).allMatch(InetAddress::isLoopbackAddress)) {
+                if (Stream.of(InetAddress.getAllByName(node.addressOn(link.number())))
+                        .allMatch(InetAddress::isLoopbackAddress)) {
                     onLoopback.add(node);
                 }
                 if (node.nodeId().equals(self)) {
-                    final int port = config.totem().mcastPort();
+                    final int port = link.port();
                     examinePort(
                             "udp",
                             port,
-                            AeronLinks.refusalOf(node.address(), port),
+                            AeronLinks.refusalOf(node.addressOn(link.number()), port),
                             "correct the address, free the port, or set another mcastport on all hosts");
                 }
             } catch (final UnknownHostException unknown) {
-                diagnosis.obstacle("ports", node.address() + " cannot be resolved", "add it to /etc/hosts");
+                diagnosis.obstacle(
+                        "ports", node.addressOn(link.number()) + " cannot be resolved", "add it to /etc/hosts");
             }
         }
         if (onLoopback.size() < config.nodeList().nodes().size()) {
             onLoopback.forEach(node -> diagnosis.obstacle(
                     "ports",
-                    node.address() + " is a loopback address here, which other hosts cannot reach",
+                    node.addressOn(link.number()) + " is a loopback address here, which other hosts cannot reach",
                     "put the real address into /etc/hosts or the nodelist"));
         }
     }

@@ -192,6 +192,10 @@ final class ReloadableFile implements ConfigurationFile {
     }
 
     private void applyRest(final Next next) {
+        next.edition().config().notices().stream()
+                .filter(notice -> running.config().notices().stream()
+                        .noneMatch(known -> known.key().equals(notice.key())))
+                .forEach(notice -> CFG.warn("{}", notice));
         running = next.edition();
         if (next.logging() != null) {
             try {

@@ -38,6 +38,7 @@ final class DoctorCommandTest {
                 "corosync.conf",
                 "totem {\nversion: 2\n" + totem + "\ninterface {\nmcastport: " + port + "\n}\n}\n"
                         + "system {\nstate_dir: " + root.resolve("state") + "\n}\n"
+                        + "totemic {\ndata_destination: multicast\n}\n"
                         + "nodelist {\nnode {\nnodeid: 1\nring0_addr: 127.0.0.1\nring1_addr: 127.0.1.1\n}\n}\n");
     }
 
@@ -47,7 +48,7 @@ final class DoctorCommandTest {
                 .examine(null);
 
         assertThat(diagnosis.conclude()).as("%s", said).isZero();
-        assertThat(said.toString()).containsPattern("WARNING +file .*ring1_addr.*\n +remedy: bond");
+        assertThat(said.toString()).containsPattern("WARNING +file .*ring1_addr.*\n +remedy: .*do not use multicast");
         assertThat(root.resolve("state")).doesNotExist();
     }
 

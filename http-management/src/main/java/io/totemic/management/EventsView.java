@@ -59,6 +59,11 @@ public record EventsView(long journal, long last, long missed, List<Map<String, 
             fields.put("type", "quarantine");
             fields.put("nodeId", away.node().unsigned());
             fields.put("holdMs", TimeUnit.NANOSECONDS.toMillis(away.holdNs()));
+        } else if (event instanceof NodeEvent.LinkChanged change) {
+            fields.put("type", "link");
+            fields.put("link", change.link());
+            fields.put("nodeId", change.peer().unsigned());
+            fields.put("connected", change.isConnected());
         } else if (event instanceof NodeEvent.ClientChanged change) {
             fields.put("type", "client");
             fields.put("connected", change.isConnected());

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.journal.HostConditions;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
@@ -13,15 +14,17 @@ import org.apache.pekko.http.javadsl.server.Route;
 final class LinkRoutes extends AllDirectives {
 
     private final ViewQuestion question;
+    private final HostConditions host;
 
-    LinkRoutes(final ViewQuestion question) {
+    LinkRoutes(final ViewQuestion question, final HostConditions host) {
+        this.host = host;
         this.question = question;
     }
 
     Route routes() {
         return path(
                 PathMatchers.segment("cluster").slash("links"),
-                () -> get(() ->
-                        completeWithFuture(question.ask(view -> JsonAnswers.of(StatusCodes.OK, LinksView.of(view))))));
+                () -> get(() -> completeWithFuture(
+                        question.ask(view -> JsonAnswers.of(StatusCodes.OK, LinksView.of(view, host.links()))))));
     }
 }

@@ -7,7 +7,10 @@ package io.totemic.management;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.totemic.ClusterView;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -18,9 +21,48 @@ import java.util.concurrent.TimeUnit;
  * @param peers the other nodes, in ascending order
  * @param faults links that fail in one direction and so keep nodes off the ring. They are looked for only while a node
  *     calls from outside
+ * @param links each link to each peer, ordered by link and peer
  */
-@JsonPropertyOrder({"node", "peers", "faults"})
-public record LinksView(long node, List<Peer> peers, List<Fault> faults) {
+@JsonPropertyOrder({"node", "peers", "faults", "links"})
+public record LinksView(long node, List<Peer> peers, List<Fault> faults, List<Link> links) {
+
+    /** Without the links. */
+    public LinksView(final long node, final List<Peer> peers, final List<Fault> faults) {
+        this(node, peers, faults, List.of());
+    }
+
+    /**
+     * One link to one peer.
+     *
+     * @param address of the peer; empty while it is not known
+     * @param state {@code up}, {@code doubtful} or {@code down}
+     * @param isUsed whether frames to the peer take this link
+     * @param latencyUs mean round trip
+     * @param mtuBytes longest UDP payload
+     * @param downCount how often it has gone down
+     */
+    @JsonPropertyOrder({"link", "nodeId", "address", "state", "isUsed", "latencyUs", "mtuBytes", "downCount"})
+    public record Link(
+            int link,
+            long nodeId,
+            String address,
+            String state,
+            boolean isUsed,
+            long latencyUs,
+            int mtuBytes,
+            int downCount) {
+        private static Link of(final LinkStatus status) {
+            return new Link(
+                    status.link(),
+                    status.peer().unsigned(),
+                    status.address(),
+                    status.state().name().toLowerCase(Locale.ROOT),
+                    status.isUsed(),
+                    TimeUnit.NANOSECONDS.toMicros(status.latency().meanNs()),
+                    status.mtuBytes(),
+                    status.downCount());
+        }
+    }
 
     /**
      * Another node.
@@ -46,7 +88,7 @@ public record LinksView(long node, List<Peer> peers, List<Fault> faults) {
     @JsonPropertyOrder({"from", "to", "heardBy"})
     public record Fault(long from, long to, long heardBy) {}
 
-    static LinksView of(final ClusterView view) {
+    static LinksView of(final ClusterView view, final LinkState state) {
         final Map<NodeId, Long> slow = view.tracker().timesSlow();
         return new LinksView(
                 view.self().nodeId().unsigned(),
@@ -65,6 +107,7 @@ public record LinksView(long node, List<Peer> peers, List<Fault> faults) {
                                 fault.from().unsigned(),
                                 fault.to().unsigned(),
                                 fault.heardBy().unsigned()))
-                        .toList());
+                        .toList(),
+                state.links().stream().map(Link::of).toList());
     }
 }

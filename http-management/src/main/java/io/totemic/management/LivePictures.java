@@ -64,6 +64,6 @@ final class LivePictures {
                         shown,
                         RingView.of(snapshot.view(), node.journal().meter().token(), rates.latest(), Optional.empty()),
                         QuorumView.of(snapshot.view().verdict()),
-                        LinksView.of(snapshot.view()))));
+                        LinksView.of(snapshot.view(), node.journal().host().links()))));
     }
 }

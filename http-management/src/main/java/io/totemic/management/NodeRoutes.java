@@ -69,7 +69,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/ring", shared.of(new RingStateRoutes(question, node, rates).routes()));
         add("/cluster/history", shared.of(new HistoryRoutes(node.journal()).routes()));
         add("/cluster/groups", shared.of(new GroupRoutes(question, node).routes()));
-        add("/cluster/links", shared.of(new LinkRoutes(question).routes()));
+        add("/cluster/links", shared.of(new LinkRoutes(question, node.journal().host()).routes()));
         add("/cluster/rates", shared.of(new RateRoutes(rates).routes()));
         add("/cluster/live", new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes());
         add("/cluster/cmap", new CmapRoutes(question, cluster.keys()).routes());

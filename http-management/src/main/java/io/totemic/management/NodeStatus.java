@@ -38,7 +38,8 @@ final class NodeStatus {
                                 snapshot.groups(),
                                 node.replicas().status(),
                                 snapshot.lease().remaining(),
-                                mayFail),
+                                mayFail,
+                                node.journal().host().links().failed()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));
     }

@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.core.CpgSettings;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.check.Checker;
 import io.totemic.simulation.check.Checkers;
 import io.totemic.simulation.check.EverythingDelivered;
@@ -50,6 +51,7 @@ public final class DrivenRun {
     private final List<String> failures = new ArrayList<>();
     private final Workload workload;
     private final NodeTasks tasks;
+    private final SimulatedNetwork network;
     private final SimulatedNodes nodes;
     private final TreeMap<NodeId, NodeActors> actors = new TreeMap<>();
     private final List<ActorRef<?>> outside = new ArrayList<>();
@@ -76,10 +78,11 @@ public final class DrivenRun {
         workload = new Workload(scheduling, trace, CpgSettings.DEFAULT.stallNs());
         tasks = new NodeTasks(scheduling, this::onActorFailure);
         scheduling.watchTasks(tasks);
+        network = new SimulatedNetwork(scheduling, settings.nodes(), LinkConditions.CALM);
         nodes = new SimulatedNodes(
                 system,
                 SimulatedConfig.nodeSettings(config, CpgSettings.DEFAULT, 0),
-                new SimulatedNetwork(scheduling, settings.nodes(), LinkConditions.CALM),
+                network,
                 false,
                 trace,
                 new Lives(),
@@ -184,6 +187,13 @@ public final class DrivenRun {
     /** Lets the writes of the durable replicas of this node fail until {@link #heal}. */
     public void failDurableWrites(final NodeId node) {
         nodes.replicaFiles(node).fail(true);
+    }
+
+    /** Cuts one of the redundant links in one direction, or ends that. */
+    public void setLinkCut(final int link, final NodeSet from, final NodeSet to, final boolean isCut) {
+        disturbedUntilNs = Math.max(disturbedUntilNs, scheduling.nowNs());
+        needsHealing |= isCut;
+        network.setLinkCut(link, from, to, isCut);
     }
 
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */

@@ -8,10 +8,13 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.totem.link.LastWill;
+import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.Links;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
@@ -32,6 +35,9 @@ final class SimulatedLinks implements Links {
     private final Deque<byte[]> controls = new ArrayDeque<>();
     private final UnsafeBuffer view = new UnsafeBuffer(new byte[0]);
     private final Deque<LastWill> wills = new ArrayDeque<>();
+    private final SimulatedFailover failover;
+    private final SortedSet<NodeId> moved = new TreeSet<>();
+    private Consumer<NodeId> failoverListener = peer -> {};
     private NodeSet peers;
     private Consumer<LastWill> heir = will -> {};
     private boolean isResubscribing;
@@ -55,6 +61,11 @@ final class SimulatedLinks implements Links {
         this.network = network;
         this.random = random;
         this.onArrival = onArrival;
+        failover = network.failoverOf(self);
+        failover.onFailover(peer -> {
+            moved.add(peer);
+            onArrival.run();
+        });
         network.attach(this);
     }
 
@@ -77,12 +88,23 @@ final class SimulatedLinks implements Links {
     }
 
     boolean hasArrivals() {
-        return !wills.isEmpty() || !data.isEmpty() || !tokens.isEmpty() || !controls.isEmpty();
+        return !wills.isEmpty() || !moved.isEmpty() || !data.isEmpty() || !tokens.isEmpty() || !controls.isEmpty();
     }
 
     @Override
     public void change(final SortedMap<NodeId, String> addresses) {
         peers = NodeSet.copyOf(addresses.keySet()).minus(self);
+    }
+
+    @Override
+    public void change(final LinkPlan plan) {
+        change(plan.addressesOn(plan.first().number()));
+        failover.change(plan.links(), peers);
+    }
+
+    /** The links that frames to a peer take, one bit for each. */
+    int chosen(final NodeId peer) {
+        return failover.chosen(peer);
     }
 
     @Override
@@ -120,7 +142,14 @@ final class SimulatedLinks implements Links {
     }
 
     @Override
+    public void onFailover(final Consumer<NodeId> listener) {
+        failoverListener = listener;
+    }
+
+    @Override
     public int drive() {
+        moved.forEach(failoverListener);
+        moved.clear();
         for (LastWill will = wills.pollFirst(); will != null; will = wills.pollFirst()) {
             heir.accept(will);
         }
@@ -165,6 +194,7 @@ final class SimulatedLinks implements Links {
     @Override
     public void close() {
         isClosed = true;
+        failover.close();
         network.detach(this);
     }
 }

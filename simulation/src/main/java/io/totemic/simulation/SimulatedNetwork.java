@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.config.LinkConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.Action;
@@ -13,6 +14,7 @@ import io.totemic.totem.link.LastWill;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -40,6 +42,10 @@ final class SimulatedNetwork {
     private static final class Link {
         private final Path[] paths = new Path[FrameStream.values().length];
         private boolean isCut;
+
+        /** The redundant links that are cut, one bit for each. */
+        private int cutLinks;
+
         private long busyUntilNs;
 
         private Link(final LinkConditions conditions) {
@@ -122,6 +128,30 @@ final class SimulatedNetwork {
         }
     }
 
+    SimulatedFailover failoverOf(final NodeId node) {
+        return new SimulatedFailover(node, this, scheduling);
+    }
+
+    /** Whether a ping on one of the redundant links arrives. */
+    boolean carries(final int number, final NodeId from, final NodeId to) {
+        final Link link = links[from.value()][to.value()];
+        return attached[to.value()] != null
+                && !link.isCut
+                && partOf[from.value()] == partOf[to.value()]
+                && (link.cutLinks & (1 << number)) == 0;
+    }
+
+    /** Cuts one of the redundant links in one direction, or ends that. */
+    void setLinkCut(final int number, final NodeSet from, final NodeSet to, final boolean isCut) {
+        Objects.checkIndex(number, LinkConfig.LINKS_MAX);
+        for (final NodeId sender : from) {
+            for (final NodeId receiver : to) {
+                final Link link = links[sender.value()][receiver.value()];
+                link.cutLinks = isCut ? link.cutLinks | (1 << number) : link.cutLinks & ~(1 << number);
+            }
+        }
+    }
+
     void detach(final SimulatedLinks oldLinks) {
         final int node = oldLinks.self().value();
         if (attached[node] == oldLinks) {
@@ -175,6 +205,7 @@ final class SimulatedNetwork {
         for (final Link[] from : links) {
             for (final Link link : from) {
                 link.isCut = false;
+                link.cutLinks = 0;
                 for (final Path path : link.paths) {
                     path.conditions = usual;
                 }
@@ -234,7 +265,9 @@ final class SimulatedNetwork {
             buffer.getBytes(offset, heard);
             attacker.sent(from, to, stream, heard);
         }
-        if (link.isCut || partOf[from] != partOf[to]) {
+        final int copies =
+                attached[from] == null ? 1 : Integer.bitCount(attached[from].chosen(NodeId.of(to)) & ~link.cutLinks);
+        if (link.isCut || partOf[from] != partOf[to] || copies == 0) {
             cut++;
             return;
         }
@@ -254,7 +287,9 @@ final class SimulatedNetwork {
             final SplittableRandom random = scheduling.random();
             frame[random.nextInt(length)] ^= (byte) (1 << random.nextInt(8));
         }
-        deliver(to, stream, path, leavesNs, frame);
+        for (int copy = 0; copy < copies; copy++) {
+            deliver(to, stream, path, leavesNs, frame);
+        }
         if (happens(conditions.duplicationPerMille())) {
             duplicated++;
             deliver(to, stream, path, leavesNs, frame);

@@ -19,6 +19,7 @@ import io.totemic.storage.StoredState;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.link.LastWill;
+import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.Transport;
 import io.totemic.totem.loop.LoopDuty;
@@ -108,6 +109,7 @@ final class SimulatedNode {
                 network,
                 bound -> scheduling.random().nextInt(bound),
                 this::wake);
+        links.change(LinkPlan.of(settings.links(), settings.configured()));
         this.disk = disk;
         disk.onWritten(this::wake);
         lives = stored.lives();

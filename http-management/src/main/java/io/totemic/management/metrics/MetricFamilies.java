@@ -54,6 +54,15 @@ final class MetricFamilies {
         all.add(gauge.build());
     }
 
+    /** One value for each set of labels. */
+    void gauge(final String name, final String help, final Map<Labels, Double> values) {
+        final GaugeSnapshot.Builder gauge =
+                GaugeSnapshot.builder().name(PREFIX + name).help(help);
+        values.forEach((labels, value) -> gauge.dataPoint(
+                GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
+        all.add(gauge.build());
+    }
+
     /** A constant 1 with labels that describe the node; the name is written with the suffix {@code _info}. */
     void info(final String name, final String help, final Labels labels) {
         all.add(InfoSnapshot.builder()
@@ -82,6 +91,15 @@ final class MetricFamilies {
                 .labels(Labels.of(label, key))
                 .value(value.doubleValue())
                 .build()));
+        all.add(counter.build());
+    }
+
+    /** One value for each set of labels; the name is written with the suffix {@code _total}. */
+    void counter(final String name, final String help, final Map<Labels, Double> values) {
+        final CounterSnapshot.Builder counter =
+                CounterSnapshot.builder().name(PREFIX + name).help(help);
+        values.forEach((labels, value) -> counter.dataPoint(
+                CounterDataPointSnapshot.builder().labels(labels).value(value).build()));
         all.add(counter.build());
     }
 

@@ -16,11 +16,14 @@ import io.totemic.journal.RingMeter.Counter;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.totem.TrackerStatus;
+import io.totemic.totem.link.LinkStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /** The metrics of one node, with names as Prometheus' conventions have them. docs/metrics.md lists them. */
 public final class NodeMetrics {
@@ -42,6 +45,7 @@ public final class NodeMetrics {
         metrics.messages();
         metrics.quorum();
         metrics.disturbances();
+        metrics.links();
         metrics.groups();
         return metrics.families.all();
     }
@@ -125,6 +129,32 @@ public final class NodeMetrics {
                 "quorum_lease_seconds",
                 "How long quorum may be relied on if no other token arrives.",
                 sources.lease().toMillis() / MS_PER_S);
+    }
+
+    private void links() {
+        families.gauge("link_up", "1 unless the link to the node is down.", byLink(link -> link.isConnected() ? 1 : 0));
+        families.gauge("link_used", "1 if frames to the node take this link.", byLink(link -> link.isUsed() ? 1 : 0));
+        families.gauge(
+                "link_latency_seconds",
+                "Mean round trip to the node.",
+                byLink(link -> link.latency().meanNs() / NS_PER_S));
+        families.gauge("link_mtu_bytes", "Longest UDP payload that reaches the node.", byLink(LinkStatus::mtuBytes));
+        families.counter("link_downs", "Times that the link to the node has gone down.", byLink(LinkStatus::downCount));
+        families.counter("link_sent_bytes", "Bytes sent to the node.", byLink(link ->
+                (double) link.total().sentBytes()));
+        families.counter("link_received_bytes", "Bytes received from the node.", byLink(link ->
+                (double) link.total().receivedBytes()));
+    }
+
+    private Map<Labels, Double> byLink(final ToDoubleFunction<LinkStatus> figure) {
+        return sources.host().links().links().stream()
+                .collect(Collectors.toMap(
+                        link -> Labels.of(
+                                "link",
+                                Integer.toString(link.link()),
+                                "node",
+                                link.peer().toString()),
+                        figure::applyAsDouble));
     }
 
     private void disturbances() {

@@ -62,7 +62,7 @@ public final class StatusPicture {
                 !links.isEmpty() || !sources.replicas().stream().allMatch(Replicas.Status::isServing);
         return new StatusView(
                 verdict.sentence(),
-                verdict.level(isImpaired),
+                verdict.level(isImpaired || !sources.failedLinks().isEmpty()),
                 times.nowMs(),
                 sources.view().self().nodeId().unsigned(),
                 new StatusView.Ring(

@@ -8,6 +8,7 @@ import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.journal.JournalPage;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.totem.link.LinkStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -19,6 +20,7 @@ import java.util.SortedMap;
  * @param cluster name of the cluster
  * @param lease how long quorum may be relied on
  * @param mayFail how many members may fail at once without a loss of quorum; empty if that is not known
+ * @param failedLinks links that are down while another one reaches their peer
  */
 public record StatusSources(
         String cluster,
@@ -27,4 +29,5 @@ public record StatusSources(
         SortedMap<String, List<GroupMember>> groups,
         List<Replicas.Status> replicas,
         Duration lease,
-        OptionalInt mayFail) {}
+        OptionalInt mayFail,
+        List<LinkStatus> failedLinks) {}

@@ -3,6 +3,7 @@
 import {byId, html, setText} from "./dom.js";
 import {drawGroups} from "./groups.js";
 import {drawHistory} from "./history.js";
+import {drawLinks} from "./links.js";
 import {fetchJson, listen} from "./live.js";
 import {Plots} from "./plots.js";
 import {Ring} from "./ring.js";
@@ -77,6 +78,7 @@ listen({
     drawVerdict(next);
     draw();
     drawVotes(next);
+    drawLinks(next);
     drawGroups(next);
     if (isOther || hasGap) {
       plots.reset((await fetchJson("cluster/rates"))?.samples ?? []);

@@ -69,7 +69,7 @@ final class DeployedMetricsTest {
                 "promtool is not installed (Debian package prometheus)");
         assertThat(promtool(null, "test", "rules", RULES + "/totemic.rules.test.yml"))
                 .contains("SUCCESS");
-        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("11 rules found");
+        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("12 rules found");
 
         final StringBuilder rules = new StringBuilder("groups:\n- name: dashboard\n  rules:\n");
         for (final String query : queries()) {
@@ -129,8 +129,10 @@ final class DeployedMetricsTest {
             assertThat(metric.getMetadata().getHelp()).endsWith(".");
             assertThat(name.endsWith("_seconds"))
                     .as(name)
-                    .isEqualTo(
-                            metric instanceof HistogramSnapshot || name.contains("paused") || name.contains("lease"));
+                    .isEqualTo(metric instanceof HistogramSnapshot
+                            || name.contains("paused")
+                            || name.contains("lease")
+                            || name.contains("latency"));
         }
         return names;
     }

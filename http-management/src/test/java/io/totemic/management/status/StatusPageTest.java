@@ -226,7 +226,8 @@ final class StatusPageTest {
                 pauses,
                 new Disturbances(0, 0, 0));
         return StatusPicture.of(
-                new StatusSources("orders", view, journal, groups, replicas, Duration.ofSeconds(1), OptionalInt.of(0)),
+                new StatusSources(
+                        "orders", view, journal, groups, replicas, Duration.ofSeconds(1), OptionalInt.of(0), List.of()),
                 NOW_MS,
                 ZONE);
     }

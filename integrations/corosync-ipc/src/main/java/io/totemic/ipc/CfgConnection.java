@@ -14,8 +14,11 @@ import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.tool.CfgOutcome;
+import io.totemic.ipc.core.tool.ClusterLink;
 import io.totemic.protocol.NodeId;
 import java.net.InetAddress;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -32,7 +35,6 @@ final class CfgConnection extends ClientConnection {
     /**
      * What all clients of the service share.
      *
-     * @param mtuBytes length of the longest datagram between nodes
      * @param vote the actor that lets clients vote on the shutdown of this node
      * @param commands sends commands to other nodes
      * @param control controls this process
@@ -40,7 +42,7 @@ final class CfgConnection extends ClientConnection {
     record Surroundings(
             TotemicNode node,
             ServedConfiguration configuration,
-            int mtuBytes,
+
             ActorRef<Cfg.Command> vote,
             ClusterCommands commands,
             NodeControl control) {}
@@ -155,11 +157,15 @@ final class CfgConnection extends ClientConnection {
     }
 
     private ClientMessage address(final int nodeId) {
-        final ClusterAddresses cluster = surroundings.configuration.addresses();
-        final InetAddress address = cluster.addresses().get(nodeId == 0 ? node.self() : new NodeId(nodeId));
-        return address == null
+        final NodeId wanted = nodeId == 0 ? node.self() : new NodeId(nodeId);
+        final List<byte[]> addresses = surroundings.configuration.addressesOnLinks().stream()
+                .map(link -> link.addresses().get(wanted))
+                .filter(Objects::nonNull)
+                .map(InetAddress::getAddress)
+                .toList();
+        return addresses.isEmpty()
                 ? CfgMessages.done(CfgMessages.NODE_ADDRESSES, ClientError.NOT_EXIST)
-                : CfgMessages.address(address.getAddress());
+                : CfgMessages.addresses(addresses);
     }
 
     private void ask(final int request, final Function<ClusterView, ClientMessage> answer) {
@@ -172,30 +178,30 @@ final class CfgConnection extends ClientConnection {
                                         : CfgMessages.done(request, ClientError.FAILED_OPERATION)));
     }
 
+    private List<ClusterLink> links(final ClusterView view) {
+        return surroundings.configuration.links("", view.membership().members());
+    }
+
     private ClientMessage ringStatus(final ClusterView view) {
-        final ClusterAddresses cluster = surroundings.configuration.addresses();
-        final StringBuilder states = new StringBuilder();
-        for (final NodeId each : cluster.addresses().keySet()) {
-            if (each.equals(node.self())) {
-                states.append('n');
-            } else {
-                states.append(view.membership().members().contains(each) ? '3' : '1');
-            }
-        }
-        return CfgMessages.ringStatus(cluster.link(), cluster.text(node.self()), states.toString());
+        return CfgMessages.ringStatus(links(view).stream()
+                .map(link -> new CfgMessages.OwnLink(link.number(), link.address(node.self()), link.briefStates()))
+                .toList());
     }
 
     private ClientMessage nodeStatus(final int nodeId, final ClusterView view) {
-        final ClusterAddresses cluster = surroundings.configuration.addresses();
+        final List<ClusterLink> links = links(view);
         final NodeId wanted = nodeId == 0 ? node.self() : new NodeId(nodeId);
-        return cluster.addresses().containsKey(wanted)
+        return links.get(0).addresses().containsKey(wanted)
                 ? CfgMessages.nodeStatus(
                         wanted,
-                        view.membership().members().contains(wanted),
-                        cluster.link(),
-                        cluster.text(node.self()),
-                        cluster.text(wanted),
-                        surroundings.mtuBytes)
+                        links.stream()
+                                .map(link -> new CfgMessages.NodeLink(
+                                        link.number(),
+                                        link.members().contains(wanted),
+                                        link.address(node.self()),
+                                        link.address(wanted),
+                                        link.mtuBytesTo(wanted)))
+                                .toList())
                 : CfgMessages.noNodeStatus(ClientError.FAILED_OPERATION);
     }
 }

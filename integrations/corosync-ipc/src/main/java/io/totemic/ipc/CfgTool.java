@@ -43,13 +43,13 @@ final class CfgTool implements Tool {
             return CompletableFuture.completedFuture(answered.answer());
         }
         if (request instanceof CfgRequest.ShowLinks wanted) {
-            return link().thenApply(link -> CfgReport.links(link, wanted));
+            return links().thenApply(links -> CfgReport.links(links, wanted));
         }
         if (request instanceof CfgRequest.ShowNodes wanted) {
-            return link().thenApply(link -> CfgReport.nodes(link, wanted));
+            return links().thenApply(links -> CfgReport.nodes(links, wanted));
         }
         if (request instanceof CfgRequest.ShowAddress wanted) {
-            return link().thenApply(link -> CfgReport.address(link, wanted));
+            return links().thenApply(links -> CfgReport.address(links, wanted));
         }
         if (request instanceof CfgRequest.Reload) {
             return surroundings.node().reload().thenApply(CfgOutcome::ofReload);
@@ -57,18 +57,10 @@ final class CfgTool implements Tool {
         return done(request).thenApply(result -> CfgOutcome.of(request, result));
     }
 
-    private CompletionStage<ClusterLink> link() {
-        final ClusterAddresses cluster = surroundings.configuration().addresses();
-        return surroundings
-                .node()
-                .view()
-                .thenApply(view -> new ClusterLink(
-                        surroundings.node().self(),
-                        transport,
-                        cluster.link(),
-                        cluster.texts(),
-                        view.membership().members(),
-                        surroundings.mtuBytes()));
+    private CompletionStage<List<ClusterLink>> links() {
+        return surroundings.node().view().thenApply(view -> surroundings
+                .configuration()
+                .links(transport, view.membership().members()));
     }
 
     /** Carries out an action. */

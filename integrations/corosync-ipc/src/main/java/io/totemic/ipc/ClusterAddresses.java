@@ -8,6 +8,8 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.ipc.core.tool.ClusterNames;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
@@ -17,9 +19,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The addresses of the nodes of the cluster.
+ * The addresses of the nodes of the cluster on one link.
  *
- * @param link number of the link that is used
+ * @param link number of the link
  * @param addresses the address of each node, without nodes whose names cannot be resolved
  */
 record ClusterAddresses(int link, SortedMap<NodeId, InetAddress> addresses) {
@@ -28,7 +30,7 @@ record ClusterAddresses(int link, SortedMap<NodeId, InetAddress> addresses) {
         addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
     }
 
-    /** Resolves the names of the nodes, which may take long. */
+    /** Resolves the names of the nodes on the lowest link, which may take long. */
     static ClusterAddresses of(final ClusterConfig config) {
         final TreeMap<NodeId, InetAddress> addresses = new TreeMap<>();
         int link = 0;
@@ -38,6 +40,18 @@ record ClusterAddresses(int link, SortedMap<NodeId, InetAddress> addresses) {
                 addresses.put(node.nodeId(), InetAddress.getByName(node.address()));
             } catch (final UnknownHostException unknown) {
                 // The node is reported to clients as one without an address.
+            }
+        }
+        return new ClusterAddresses(link, addresses);
+    }
+
+    /** The addresses that the transport has found on a link. */
+    static ClusterAddresses on(final int link, final NodeId self, final LinkState state) {
+        final TreeMap<NodeId, InetAddress> addresses = new TreeMap<>();
+        for (final LinkStatus status : state.links()) {
+            if (status.link() == link) {
+                status.source().ifPresent(source -> addresses.put(self, source.getAddress()));
+                status.target().ifPresent(target -> addresses.put(status.peer(), target.getAddress()));
             }
         }
         return new ClusterAddresses(link, addresses);

@@ -9,6 +9,7 @@ import io.totemic.cmap.core.CmapType;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigType;
+import io.totemic.config.LinkConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.linux.Users;
@@ -57,7 +58,9 @@ final class ConfigurationKeys {
             final NodeConfig node = nodes.get(i);
             final String prefix = "nodelist.node." + i + ".";
             put(prefix + "nodeid", CmapValue.u32(node.nodeId().unsigned()));
-            put(prefix + "ring" + node.link() + "_addr", CmapValue.string(node.address()));
+            for (final int link : cluster.links().numbers()) {
+                put(prefix + "ring" + link + "_addr", CmapValue.string(node.addressOn(link)));
+            }
             if (!node.name().isEmpty()) {
                 put(prefix + "name", CmapValue.string(node.name()));
             }
@@ -66,12 +69,21 @@ final class ConfigurationKeys {
             }
         }
         cluster.totem().runtimeKeys().forEach((key, value) -> put(key, CmapValue.u32(value)));
+        if (cluster.links().isRedundant()) {
+            cluster.links().all().forEach(this::addLink);
+        }
         for (int id = 0; id < SERVICES.size(); id++) {
             if (!SERVICES.get(id).isEmpty()) {
                 put("internal_configuration.service." + id + ".name", CmapValue.string(SERVICES.get(id)));
                 put("internal_configuration.service." + id + ".ver", CmapValue.u32(0));
             }
         }
+    }
+
+    private void addLink(final LinkConfig link) {
+        final String prefix = "runtime.config.totem.interface." + link.number() + ".";
+        put(prefix + "knet_ping_interval", CmapValue.u32(link.pingIntervalMs()));
+        put(prefix + "knet_ping_timeout", CmapValue.u32(link.pingTimeoutMs()));
     }
 
     private void addWritten(final String key, final WrittenKeys.Value value) {

@@ -115,7 +115,6 @@ public final class CorosyncClients {
             final CfgConnection.Surroundings surroundings = new CfgConnection.Surroundings(
                     node,
                     configuration,
-                    configuration.cluster().totem().netmtuBytes(),
                     context.spawn(CfgActor.create(control::shutDown), "cfg", here),
                     new ClusterCommands(node, control),
                     control);

@@ -13,6 +13,9 @@ import io.totemic.journal.RingMeter;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.totem.link.FrameCounts;
+import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -104,5 +107,48 @@ final class NodeStatistics implements Statistics {
             keys.put(link + "down_count", CmapValue.u32(Math.max(0, joins - connected)));
             keys.put(link + "enabled", CmapValue.u8(1));
         }
+        final LinkState state = node.journal().host().links();
+        for (final LinkStatus status : state.links()) {
+            final String link = "stats.knet.node" + status.peer() + ".link" + status.link() + ".";
+            if (state.isRedundant()) {
+                keys.put(link + "connected", CmapValue.u8(status.isConnected() ? 1 : 0));
+                keys.put(link + "up_count", CmapValue.u32(status.upCount()));
+                keys.put(link + "down_count", CmapValue.u32(status.downCount()));
+                keys.put(link + "enabled", CmapValue.u8(1));
+            }
+            addFigures(keys, link, status);
+        }
+    }
+
+    private static void addFigures(final Map<String, CmapValue> keys, final String link, final LinkStatus status) {
+        final LinkStatus.Latency latency = status.latency();
+        keys.put(link + "mtu", CmapValue.u32(status.mtuBytes()));
+        keys.put(link + "latency_min", wrapped(TimeUnit.NANOSECONDS.toMicros(latency.minNs())));
+        keys.put(link + "latency_ave", wrapped(TimeUnit.NANOSECONDS.toMicros(latency.meanNs())));
+        keys.put(link + "latency_max", wrapped(TimeUnit.NANOSECONDS.toMicros(latency.maxNs())));
+        keys.put(link + "latency_samples", CmapValue.u32(latency.samples()));
+        status.traffic().forEach((kind, traffic) -> {
+            final String name = kind.name().toLowerCase(Locale.ROOT);
+            addTraffic(keys, link, name, traffic);
+            keys.put(link + "tx_" + name + "_errors", wrapped(traffic.errors()));
+            keys.put(link + "tx_" + name + "_retries", wrapped(traffic.retries()));
+        });
+        final LinkStatus.Traffic total = status.total();
+        addTraffic(keys, link, "total", total);
+        keys.put(link + "tx_total_errors", CmapValue.u64(total.errors()));
+        // Corosync's name, although these are sends.
+        keys.put(link + "rx_total_retries", CmapValue.u64(total.retries()));
+    }
+
+    private static void addTraffic(
+            final Map<String, CmapValue> keys, final String link, final String kind, final LinkStatus.Traffic traffic) {
+        keys.put(link + "tx_" + kind + "_packets", CmapValue.u64(traffic.sentPackets()));
+        keys.put(link + "tx_" + kind + "_bytes", CmapValue.u64(traffic.sentBytes()));
+        keys.put(link + "rx_" + kind + "_packets", CmapValue.u64(traffic.receivedPackets()));
+        keys.put(link + "rx_" + kind + "_bytes", CmapValue.u64(traffic.receivedBytes()));
+    }
+
+    private static CmapValue wrapped(final long value) {
+        return CmapValue.u32(value & 0xFFFF_FFFFL);
     }
 }

@@ -14,8 +14,10 @@ import io.totemic.protocol.QuorumStatus.Flag;
 import io.totemic.protocol.QuorumStatus.Mode;
 import io.totemic.quorum.VoteQuorum;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -76,12 +78,16 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
     }
 
     private void publish(final boolean isFirst) {
-        final ClusterAddresses cluster = configuration.addresses();
+        final List<ClusterAddresses> links = configuration.addressesOnLinks();
         final TreeMap<String, CmapValue> keys = new TreeMap<>();
         for (final NodeId joined : isFirst ? news.status().members() : news.joined()) {
             final String prefix = "runtime.members." + joined + ".";
 
-            keys.put(prefix + "ip", CmapValue.string("r(" + cluster.link() + ") ip(" + cluster.text(joined) + ") "));
+            keys.put(
+                    prefix + "ip",
+                    CmapValue.string(links.stream()
+                            .map(on -> "r(" + on.link() + ") ip(" + on.text(joined) + ") ")
+                            .collect(Collectors.joining())));
             // Corosync 2's name. Without it, crmsh 4.4 leaves a removed node in the nodelist.
             keys.put("runtime.totem.pg.mrp.srp.members." + joined + ".ip", keys.get(prefix + "ip"));
             keys.put(prefix + "join_count", CmapValue.u32(joins.merge(joined, 1, Integer::sum)));

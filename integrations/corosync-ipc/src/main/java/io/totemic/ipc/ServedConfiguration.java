@@ -10,14 +10,22 @@ import io.totemic.cmap.core.CmapValue;
 import io.totemic.cmap.core.WritableKeys;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
+import io.totemic.ipc.core.tool.ClusterLink;
 import io.totemic.ipc.core.tool.ClusterNames;
 import io.totemic.journal.HostConditions;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -74,6 +82,39 @@ public final class ServedConfiguration {
 
     ClusterAddresses addresses() {
         return addresses.with(host.addresses());
+    }
+
+    /** The addresses on each link, the lowest first. */
+    List<ClusterAddresses> addressesOnLinks() {
+        final ClusterAddresses lowest = addresses();
+        return cluster.links().numbers().stream()
+                .map(link -> link == lowest.link() ? lowest : ClusterAddresses.on(link, self, host.links()))
+                .toList();
+    }
+
+    /** The links as tools show them. A single link counts as connected to the {@code members} of the ring. */
+    List<ClusterLink> links(final String transport, final NodeSet members) {
+        final LinkState state = host.links();
+        final List<ClusterLink> links = new ArrayList<>();
+        for (final ClusterAddresses on : addressesOnLinks()) {
+            final SortedSet<NodeId> connected = state.reachedOver(link -> link == on.link());
+            connected.add(self);
+            final SortedMap<NodeId, String> texts = on.texts();
+            if (cluster.links().isRedundant()) {
+                cluster.nodeList().nodes().forEach(node -> texts.putIfAbsent(node.nodeId(), node.addressOn(on.link())));
+            }
+            final Map<NodeId, Integer> mtuBytes = state.links().stream()
+                    .filter(status -> status.link() == on.link())
+                    .collect(Collectors.toMap(LinkStatus::peer, LinkStatus::mtuBytes));
+            links.add(new ClusterLink(
+                    self,
+                    transport,
+                    on.link(),
+                    texts,
+                    state.isRedundant() ? NodeSet.copyOf(connected) : members,
+                    mtuBytes));
+        }
+        return links;
     }
 
     ClusterNames names() {

@@ -7,21 +7,19 @@ package io.totemic.aeron;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameLayout;
+import io.totemic.totem.link.LinkPlan;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.agrona.BitUtil;
 
 /**
  * The settings of one node's link over Aeron.
  *
- * @param self this node; must be in {@code addresses}
- * @param addresses host name or address literal of every node of the nodelist; the link resolves names
- * @param port UDP port of every node, 1..65535
+ * @param self this node; must be in {@code plan}
+ * @param plan the links, and the addresses of every node; names are resolved later
  * @param netmtuBytes maximum length of a data frame with the headers of IP and UDP, 256..65536; packets are as long as
  *     the path to the peers carries, but never longer than this
  * @param windowBytes maximum number of bytes that one sender may have outstanding, up to 64 MiB; the receive window is
@@ -32,8 +30,7 @@ import org.agrona.BitUtil;
  */
 public record AeronLinkSettings(
         NodeId self,
-        SortedMap<NodeId, String> addresses,
-        int port,
+        LinkPlan plan,
         int netmtuBytes,
         int windowBytes,
         DataDestination dataDestination,
@@ -53,14 +50,15 @@ public record AeronLinkSettings(
     private static final int MESSAGES_PER_TERM = 8;
 
     public AeronLinkSettings {
-        addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
-        require(addresses.containsKey(self), "nodelist has no address of this node, " + self);
+        final int port = plan.first().port();
+        require(plan.nodes().containsKey(self), "nodelist has no address of this node, " + self);
         require(port >= 1 && port <= 65535, "port is " + port + ", must be 1..65535");
         require(netmtuBytes >= 256 && netmtuBytes <= 65536, "netmtu is " + netmtuBytes + ", must be 256..65536");
         require(
                 windowBytes >= 1 && windowBytes <= MAX_WINDOW_BYTES,
                 "window is " + windowBytes + " bytes, must be 1.." + MAX_WINDOW_BYTES);
         if (dataDestination instanceof DataDestination.Multicast multicast) {
+            require(!plan.links().isRedundant(), "multicast data allows only one link");
             final byte[] group = resolve(multicast.group()).getAddress();
             require(resolve(multicast.group()).isMulticastAddress(), multicast.group() + " is not a multicast address");
             require(group[group.length - 1] % 2 != 0, "mcastaddr is " + multicast.group() + ", last octet must be odd");
@@ -70,10 +68,31 @@ public record AeronLinkSettings(
         }
     }
 
-    /** These settings with another nodelist. */
-    AeronLinkSettings with(final SortedMap<NodeId, String> newAddresses) {
-        return new AeronLinkSettings(
-                self, newAddresses, port, netmtuBytes, windowBytes, dataDestination, driverDirectory);
+    /** Settings with link 0 alone. */
+    public AeronLinkSettings(
+            final NodeId self,
+            final SortedMap<NodeId, String> addresses,
+            final int port,
+            final int netmtuBytes,
+            final int windowBytes,
+            final DataDestination dataDestination,
+            final Optional<Path> driverDirectory) {
+        this(self, LinkPlan.of(port, addresses), netmtuBytes, windowBytes, dataDestination, driverDirectory);
+    }
+
+    /** These settings with other nodes and links. */
+    AeronLinkSettings with(final LinkPlan newPlan) {
+        return new AeronLinkSettings(self, newPlan, netmtuBytes, windowBytes, dataDestination, driverDirectory);
+    }
+
+    /** UDP port of the lowest link. */
+    int port() {
+        return plan.first().port();
+    }
+
+    /** The nodes on the lowest link. */
+    SortedMap<NodeId, String> addresses() {
+        return plan.addressesOn(plan.first().number());
     }
 
     /** Maximum length of a data frame in bytes. */
@@ -116,14 +135,15 @@ public record AeronLinkSettings(
 
     /** Term length of the stream to a peer; Aeron accepts messages of at most an eighth of it. */
     int smallTermBytes() {
-        final int longestBytes = EnvelopeCodec.OVERHEAD + FrameLayout.longestWithoutData(addresses.size());
+        final int longestBytes = EnvelopeCodec.OVERHEAD
+                + FrameLayout.longestWithoutData(plan.nodes().size());
         return BitUtil.findNextPositivePowerOfTwo(MESSAGES_PER_TERM * Math.max(SMALL_MTU_BYTES, longestBytes));
     }
 
     /** Maximum space that driver files and logs take while every node is connected once; sparse files take less. */
     long neededBytes() {
         final long driverBytes = 12L * 1024 * 1024;
-        final long nodes = addresses.size();
+        final long nodes = plan.nodes().size();
         return driverBytes + 3L * nodes * dataTermBytes() + 3L * 2 * (nodes - 1) * smallTermBytes();
     }
 

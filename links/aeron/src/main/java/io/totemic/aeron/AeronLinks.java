@@ -11,6 +11,7 @@ import io.totemic.aeron.LinkCounters.Counter;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.FrameCounts;
 import io.totemic.totem.link.LastWill;
+import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PortTakenException;
@@ -68,6 +69,7 @@ public final class AeronLinks implements Links {
     private final ControlledMessageHandler queueSender = OutgoingQueue.handlerFor(this::sendQueued);
     private final Map<NodeId, Integer> peers = new TreeMap<>();
     private final AwaitedPeers awaited = new AwaitedPeers(0);
+    private Consumer<NodeId> failoverListener = peer -> {};
     private AeronLinkSettings settings;
     private FragmentHandler dataHandler;
     private FragmentHandler peerHandler;
@@ -98,7 +100,7 @@ public final class AeronLinks implements Links {
         this.queue = new OutgoingQueue(settings.receiveWindowBytes(), settings.aeronMtuBytes());
         LinkPort opened = null;
         try {
-            opened = new LinkPort(settings, host, counters, watch);
+            opened = new LinkPort(settings, host, counters, watch, this::tellFailover);
             port = opened;
             findPeers();
             open();
@@ -121,8 +123,13 @@ public final class AeronLinks implements Links {
 
     @Override
     public void change(final SortedMap<NodeId, String> addresses) {
-        settings = settings.with(addresses);
-        port.change(addresses);
+        change(LinkPlan.of(settings.port(), addresses));
+    }
+
+    @Override
+    public void change(final LinkPlan plan) {
+        settings = settings.with(plan);
+        port.change(settings);
         findPeers();
         isChanged = true;
     }
@@ -204,6 +211,15 @@ public final class AeronLinks implements Links {
             }
         }
         return true;
+    }
+
+    @Override
+    public void onFailover(final Consumer<NodeId> listener) {
+        failoverListener = listener;
+    }
+
+    private void tellFailover(final int peer) {
+        failoverListener.accept(port.addresses().node(peer));
     }
 
     @Override
@@ -372,6 +388,7 @@ public final class AeronLinks implements Links {
             return false;
         }
         watch.await(waitNs);
+        port.reader().readAll();
         return true;
     }
 

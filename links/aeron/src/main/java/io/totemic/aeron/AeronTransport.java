@@ -33,7 +33,7 @@ public final class AeronTransport implements Transport {
         aeron = new AeronLinks(settings);
         links = around.apply(aeron);
         will = LastWill.draw(settings.self(), random);
-        keeper = new WillKeeper(will, settings.port(), isKept -> onKept.accept(isKept));
+        keeper = new WillKeeper(will, isKept -> onKept.accept(isKept));
         onState(state -> {});
     }
 
@@ -49,7 +49,8 @@ public final class AeronTransport implements Transport {
 
     @Override
     public void onState(final Consumer<LinkState> listener) {
-        aeron.onState(listener.andThen(state -> keeper.change(state.addresses())));
+        aeron.onState(listener.andThen(state -> keeper.change(
+                state.links().stream().flatMap(link -> link.target().stream()).toList())));
     }
 
     @Override

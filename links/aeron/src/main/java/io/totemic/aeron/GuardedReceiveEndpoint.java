@@ -42,6 +42,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
     private final SetupFlyweight setup = new SetupFlyweight();
     private final StatusMessageFlyweight report = new StatusMessageFlyweight();
     private final UnsafeBuffer frames = new UnsafeBuffer();
+    private final UnsafeBuffer single = new UnsafeBuffer();
     private InetSocketAddress source;
 
     /** Passes the reports of receivers to {@code sender}, which supplies null before there is a stream. */
@@ -70,7 +71,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
 
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer) {
-        source = port.receive(buffer);
+        source = port.reader().receive(buffer);
         return source;
     }
 
@@ -151,11 +152,29 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private int takeData(final int length) {
         final int row = wellFormedBytes(frames, length);
-        if (row > 0 && isOfPeer(DataHeaderFlyweight.sessionId(frames, 0))) {
-            data.wrap(frames);
-            super.onDataPacket(data, frames, row, source, 0);
+        if (row > 0 && isOfPeer(DataHeaderFlyweight.sessionId(frames, 0), row)) {
+            if (port.reader().areCopiesArriving()) {
+                insertEach(row);
+            } else {
+                data.wrap(frames);
+                super.onDataPacket(data, frames, row, source, 0);
+            }
         }
         return row;
+    }
+
+    /** Aeron drops a whole row if it has the first frame, and each link brings the same frames in other rows. */
+    private void insertEach(final int row) {
+        int at = 0;
+        while (at < row) {
+            final int aligned = BitUtil.align(FrameDescriptor.frameLength(frames, at), FrameDescriptor.FRAME_ALIGNMENT);
+            // Heartbeats and padding are a header alone, at the end of their row.
+            final int bytes = aligned == 0 ? row - at : Math.min(aligned, row - at);
+            single.wrap(frames, at, bytes);
+            data.wrap(single);
+            super.onDataPacket(data, single, bytes, source, 0);
+            at += bytes;
+        }
     }
 
     private int takeSetup(final int length) {
@@ -166,7 +185,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
         if (!isPlausible(setup)) {
             return 0;
         }
-        if (isOfPeer(setup.sessionId())) {
+        if (isOfPeer(setup.sessionId(), SetupFlyweight.HEADER_LENGTH)) {
             super.onSetupMessage(setup, frames, SetupFlyweight.HEADER_LENGTH, source, 0);
         }
         return SetupFlyweight.HEADER_LENGTH;
@@ -191,10 +210,10 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
         return bytes >= HeaderFlyweight.MIN_HEADER_LENGTH && bytes <= length ? bytes : 0;
     }
 
-    private boolean isOfPeer(final int session) {
+    private boolean isOfPeer(final int session, final int bytes) {
         final int peer = port.sessionIds().peerOf(session);
         if (peer != SessionIds.NOBODY) {
-            port.paths().onHeard(peer, source, clock.nanoTime());
+            port.onHeard(peer, source, bytes, clock.nanoTime());
             return true;
         }
         if (!port.sessionIds().isOwn(session)) {

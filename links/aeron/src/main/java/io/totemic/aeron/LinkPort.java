@@ -4,27 +4,32 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.config.LinkConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LastWill;
+import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
 import io.totemic.totem.link.PortTakenException;
+import io.totemic.totem.link.core.LinkChoice;
 import io.totemic.totem.link.core.PathSearch;
-import java.net.Inet6Address;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.SortedMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The layer between Aeron's logs and the network: one socket, the addresses of the peers, and how long datagrams to
- * them may be. Aeron knows none of these: its channels name this port, and the session of a stream tells where its
- * frames go.
+ * The layer between Aeron's logs and the network: the links, which of them each frame takes, and how long datagrams may
+ * be. Aeron knows none of these: its channels name this port, and the session of a stream tells where its frames go.
  *
  * <p>Exists as long as the link, however often Aeron is restarted. Called only by the loop.
  */
@@ -35,60 +40,65 @@ final class LinkPort implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
     private static final int UNROUTED = -2;
-    private static final int IPV4_AND_UDP_HEADER_BYTES = 28;
-    private static final int IPV6_AND_UDP_HEADER_BYTES = 48;
+
     private static final long FIRST_LOOKUPS_MS = TimeUnit.SECONDS.toMillis(2);
     private static final long OPEN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /**
-     * After this many consecutive batches that the kernel refused, although it accepted their datagrams one by one, no
-     * more batches are sent: the cause is not a missing route.
-     */
-    private static final int REFUSED_ROWS_LIMIT = 16;
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    private final AeronLinkSettings settings;
+    /** A link that was removed is read for this time, because peers remove it a moment later. */
+    private static final long RETIRED_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final LinkHost host;
     private final LinkCounters counters;
-    private final PeerAddresses addresses;
-    private final LinkSocket socket;
+    private final SocketWatch watch;
     private final SessionIds sessionIds;
     private final Int2IntHashMap routes = new Int2IntHashMap(UNROUTED);
     private final Strangers strangers = new Strangers();
+    private final LinkReader reader = new LinkReader();
+    private final LinkMonitor monitor;
+    private final List<UdpLink> retired = new ArrayList<>();
     private final InetSocketAddress group;
     private final InetSocketAddress groupControl;
-    private PeerPaths paths;
-    private int segmentsAtOnce;
-    private int refusedRows;
-    private boolean isTakenReported;
+    private UdpLink[] links = {};
+    private int narrowestBytes = PathSearch.SAFE_BYTES;
     private Consumer<LastWill> heir = will -> {};
     private Consumer<LinkState> stateListener = state -> {};
     private LinkState reported;
     private long nextOpenNs = System.nanoTime();
+    private long nextTickNs = nextOpenNs;
+    private long retiredUntilNs;
+    private boolean hadOtherLinks;
 
     /**
-     * Opens the port, or starts to wait for this node's address.
+     * Opens the ports, or starts to wait for this node's addresses.
      *
-     * @throws PortTakenException if another process has the port
+     * @param onFailover see {@link LinkMonitor}
+     * @throws PortTakenException if another process has the port of the lowest link
      */
     LinkPort(
             final AeronLinkSettings settings,
             final LinkHost host,
             final LinkCounters counters,
-            final SocketWatch watch) {
-        this.settings = settings;
+            final SocketWatch watch,
+            final IntConsumer onFailover) {
         this.host = host;
         this.counters = counters;
-        this.segmentsAtOnce = host.offload().mostSegments();
+        this.watch = watch;
+        this.monitor = new LinkMonitor(onFailover);
         final boolean hasGroup = settings.dataDestination() instanceof DataDestination.Multicast;
         this.group = hasGroup ? ((DataDestination.Multicast) settings.dataDestination()).dataAddress() : null;
         this.groupControl = hasGroup ? ((DataDestination.Multicast) settings.dataDestination()).controlAddress() : null;
         this.sessionIds = new SessionIds(settings.self(), System.nanoTime());
-        this.socket = new LinkSocket(settings, host.offload(), counters, watch);
-        this.addresses = new PeerAddresses(settings.addresses(), settings.self(), settings.port(), host.names());
-        sessionIds.change(addresses);
+        change(settings);
         try {
-            addresses.awaitFirst(FIRST_LOOKUPS_MS);
-            open(System.nanoTime());
+            for (final UdpLink link : links) {
+                link.addresses().awaitFirst(FIRST_LOOKUPS_MS / links.length);
+            }
+            links[0].open(System.nanoTime());
+            for (final UdpLink link : links) {
+                link.openWhenFree(System.nanoTime());
+            }
         } catch (final RuntimeException | Error failure) {
             close();
             throw failure;
@@ -96,25 +106,68 @@ final class LinkPort implements AutoCloseable {
     }
 
     /**
-     * Replaces the nodelist, which must contain this node. If this node has another address, the port is opened there
-     * as soon as possible, and kept at the old one until then.
+     * Replaces the links and the nodelist. If this node has another address, the port is opened there as soon as
+     * possible, and kept at the old one until then.
      */
-    void change(final SortedMap<NodeId, String> newAddresses) {
-        addresses.change(newAddresses);
-        sessionIds.change(addresses);
-        if (paths != null) {
-            paths.change();
+    void change(final AeronLinkSettings settings) {
+        final LinkPlan plan = settings.plan();
+        final List<NodeId> numbered = links.length == 0
+                ? List.copyOf(plan.nodes().keySet())
+                : addresses().numbered();
+        closeRetired();
+        retired.addAll(List.of(links));
+        final List<UdpLink> next = new ArrayList<>();
+        for (final LinkConfig config : plan.links().all()) {
+            // A link may also have got another number.
+            final Optional<UdpLink> kept = retired.stream()
+                    .filter(link -> link.number() == config.number())
+                    .findFirst()
+                    .or(() -> retired.stream()
+                            .filter(link -> link.config().port() == config.port()
+                                    && plan.links().find(link.number()).isEmpty())
+                            .findFirst());
+            kept.ifPresent(link -> {
+                retired.remove(link);
+                link.change(plan, config);
+            });
+            next.add(kept.orElseGet(() -> new UdpLink(
+                    settings,
+                    config,
+                    host,
+                    new LinkSocket(settings, host.offload(), counters, watch),
+                    numbered,
+                    monitor::choice)));
         }
+        retired.forEach(link -> LOG.info("Link {} is removed", link.number()));
+        links = next.toArray(UdpLink[]::new);
+        next.addAll(retired);
+        reader.change(next);
+        hadOtherLinks |= next.size() > 1 && group == null;
+        monitor.change(links, plan.links());
+        narrowestBytes = monitor.narrowestBytes();
+        sessionIds.change(addresses());
         nextOpenNs = System.nanoTime();
+        retiredUntilNs = nextOpenNs + RETIRED_NS;
     }
 
-    /** Where frames are received; null while the port is not open. */
+    private void closeRetired() {
+        retired.forEach(UdpLink::close);
+        retired.clear();
+        reader.change(List.of(links));
+    }
+
+    /** Where frames are received on the lowest link; null while its port is not open. */
     InetSocketAddress own() {
-        return socket.own();
+        return links[0].socket().own();
     }
 
+    /** The nodes on the lowest link. They have the same numbers on all. */
     PeerAddresses addresses() {
-        return addresses;
+        return links[0].addresses();
+    }
+
+    LinkReader reader() {
+        return reader;
     }
 
     SessionIds sessionIds() {
@@ -138,7 +191,7 @@ final class LinkPort implements AutoCloseable {
 
     /** Maximum length of a datagram at the moment, in bytes without the headers of IP and UDP. */
     int datagramBytes() {
-        return paths == null ? PathSearch.SAFE_BYTES : paths.usableBytes();
+        return links.length == 1 && links[0].paths() != null ? links[0].paths().usableBytes() : narrowestBytes;
     }
 
     /** Forgets the sessions of an Aeron instance that has ended. */
@@ -146,16 +199,28 @@ final class LinkPort implements AutoCloseable {
         routes.clear();
     }
 
-    /** Called regularly: sends path probes, or tries to open the port. */
+    /** Called regularly: sends pings and path probes, and tries to open ports. */
     void tend(final long nowNs) {
-        if (socket.isOpen()) {
-            paths.tick(nowNs);
-            socket.tend(nowNs);
+        reader.tend(nowNs);
+        if (!retired.isEmpty() && nowNs - retiredUntilNs >= 0) {
+            closeRetired();
         }
         if (nowNs - nextOpenNs >= 0) {
             nextOpenNs = nowNs + OPEN_INTERVAL_NS;
-            openWhenFree(nowNs);
+            for (final UdpLink link : links) {
+                link.openWhenFree(nowNs);
+            }
             report();
+        }
+        for (final UdpLink link : links) {
+            link.tend(nowNs);
+        }
+        if (nowNs - nextTickNs >= 0) {
+            nextTickNs = nowNs + TICK_NS;
+            if (monitor.tick(nowNs, datagramBytes())) {
+                report();
+            }
+            narrowestBytes = monitor.narrowestBytes();
         }
     }
 
@@ -166,7 +231,7 @@ final class LinkPort implements AutoCloseable {
     }
 
     private void report() {
-        final LinkState state = new LinkState(addresses.resolved(), problem());
+        final LinkState state = new LinkState(addresses().resolved(), problem(), monitor.statuses());
         if (!state.equals(reported)) {
             reported = state;
             stateListener.accept(state);
@@ -174,47 +239,7 @@ final class LinkPort implements AutoCloseable {
     }
 
     private String problem() {
-        final InetSocketAddress wanted = addresses.own();
-        if (socket.isOpen()) {
-            return "";
-        }
-        if (wanted == null) {
-            return "the name of this node cannot be resolved";
-        }
-        return "UDP port " + wanted.getPort() + " of " + wanted.getAddress().getHostAddress()
-                + (isTakenReported ? " is used by another process" : " is not open: this host lacks that address");
-    }
-
-    /** The node is already running, so it goes on waiting even if the port is taken. */
-    private void openWhenFree(final long nowNs) {
-        try {
-            open(nowNs);
-        } catch (final PortTakenException taken) {
-            if (!isTakenReported) {
-                isTakenReported = true;
-                LOG.error("{}; the node waits for it", taken.getMessage());
-            }
-        }
-    }
-
-    private void open(final long nowNs) {
-        final InetSocketAddress own = addresses.own();
-        if (own != null && !own.equals(socket.own()) && socket.open(own, nowNs)) {
-            isTakenReported = false;
-            paths = paths(own.getAddress());
-            LOG.info("Listening at {}, UDP port {}", own.getAddress().getHostAddress(), own.getPort());
-        }
-    }
-
-    private PeerPaths paths(final InetAddress own) {
-        final int headerBytes = own instanceof Inet6Address ? IPV6_AND_UDP_HEADER_BYTES : IPV4_AND_UDP_HEADER_BYTES;
-        final int packetBytes = Math.min(host.interfaceMtuBytes().applyAsInt(own), settings.netmtuBytes());
-        return new PeerPaths(
-                addresses, socket, Math.min(packetBytes - headerBytes, settings.aeronMtuBytes()), headerBytes);
-    }
-
-    InetSocketAddress receive(final ByteBuffer buffer) {
-        return socket.receive(buffer);
+        return Stream.of(links).anyMatch(link -> link.socket().isOpen()) ? "" : links[0].problem();
     }
 
     void onLastWill(final Consumer<LastWill> newHeir) {
@@ -230,14 +255,26 @@ final class LinkPort implements AutoCloseable {
     int onOwnFrame(final UnsafeBuffer frame, final int length, final InetSocketAddress source, final long nowNs) {
         final LastWill will = WillDatagram.read(frame, length);
         if (will == null) {
-            return paths.onProbe(frame, length, source, nowNs);
+            return reader.current().paths().onProbe(frame, length, source, nowNs);
         }
         heir.accept(will);
         return WillDatagram.frameBytes();
     }
 
-    PeerPaths paths() {
-        return paths;
+    /** The last datagram has so many bytes of a stream of this peer. */
+    void onHeard(final int peer, final InetSocketAddress source, final int bytes, final long nowNs) {
+        final UdpLink link = reader.current();
+        reader.onStream(peer);
+        // A link that was removed does not know the nodes that were added with that.
+        if (peer < link.addresses().numbers()) {
+            link.paths().onHeard(peer, source, nowNs);
+            link.meter(peer).onReceived(LinkStatus.Kind.DATA, packets(bytes), bytes);
+        }
+    }
+
+    /** An estimate: the kernel cuts and joins datagrams. */
+    private int packets(final int bytes) {
+        return 1 + (bytes - 1) / datagramBytes();
     }
 
     /**
@@ -246,7 +283,7 @@ final class LinkPort implements AutoCloseable {
      */
     int send(final ByteBuffer frames) {
         final int node = routes.get(Segments.sessionId(frames));
-        if (node == UNROUTED || !socket.isOpen()) {
+        if (node == UNROUTED) {
             return frames.remaining();
         }
         final int from = frames.position();
@@ -254,7 +291,7 @@ final class LinkPort implements AutoCloseable {
         int at = from;
         while (at < to) {
             frames.limit(to);
-            final int end = Segments.endOfRun(frames, at, to, datagramBytes(), segmentsAtOnce);
+            final int end = Segments.endOfRun(frames, at, to, datagramBytes(), segmentsAtOnce());
             final int sent = sendRun(frames, at, end, node);
             if (sent < end - at) {
                 break;
@@ -265,63 +302,54 @@ final class LinkPort implements AutoCloseable {
         return at - from;
     }
 
+    private int segmentsAtOnce() {
+        int most = 1;
+        for (final UdpLink link : links) {
+            most = Math.max(most, link.segmentsAtOnce());
+        }
+        return most;
+    }
+
     /** Sends to one peer or to all. If the socket is full for one of them, all get the frames again. */
     private int sendRun(final ByteBuffer frames, final int from, final int to, final int node) {
         if (node != EVERYONE) {
-            return sendRun(frames, from, to, addresses.of(node));
+            return sendToPeer(frames, from, to, node);
         }
         if (group != null) {
-            return sendRun(frames, from, to, group);
+            return links[0].send(frames, from, to, datagramBytes(), group) == 0 ? 0 : to - from;
         }
+        final PeerAddresses addresses = addresses();
         int least = to - from;
         for (int peer = 0; peer < addresses.numbers(); peer++) {
             if (addresses.isPeer(peer)) {
-                least = Math.min(least, sendRun(frames, from, to, addresses.of(peer)));
+                least = Math.min(least, sendToPeer(frames, from, to, peer));
             }
         }
         return least;
     }
 
-    private int sendRun(final ByteBuffer frames, final int from, final int to, final InetSocketAddress peer) {
-        final int segmentBytes = datagramBytes();
-        frames.limit(to).position(from);
-        final boolean isWhole = to - from <= segmentBytes || Segments.frameBytes(frames, from) > segmentBytes;
-        if (isWhole || segmentsAtOnce == 1) {
-            final int sent = socket.send(frames, peer);
-            return sent == LinkSocket.NO_WAY ? to - from : sent;
-        }
-        final int sent = socket.sendCut(frames, segmentBytes, peer);
-        if (sent == LinkSocket.NO_WAY) {
-            return to - from;
-        }
-        if (sent == LinkSocket.NOT_CUT) {
-            return sendOneByOne(frames, from, to, peer);
-        }
-        refusedRows = 0;
-        return sent;
-    }
-
-    private int sendOneByOne(final ByteBuffer frames, final int from, final int to, final InetSocketAddress peer) {
-        int at = from;
-        while (at < to) {
-            frames.limit(to);
-            final int end = Segments.endOfRun(frames, at, to, datagramBytes(), 1);
-            frames.limit(end).position(at);
-            final int sent = socket.send(frames, peer);
-            if (sent == LinkSocket.NO_WAY) {
-                return to - from;
+    /**
+     * Sends over the chosen links. A full socket holds frames back only if its link is relied on, and no other such
+     * link has taken them: a dead link must not stop the others.
+     */
+    private int sendToPeer(final ByteBuffer frames, final int from, final int to, final int peer) {
+        final LinkChoice choice = monitor.choice(peer);
+        boolean isFull = false;
+        boolean isTaken = false;
+        for (final UdpLink link : links) {
+            if (choice.isChosen(link.number())) {
+                final int sent = link.send(
+                        frames, from, to, datagramBytes(), link.addresses().of(peer));
+                link.meter(peer).onSent(LinkStatus.Kind.DATA, packets(to - from), sent);
+                if (sent == LinkSocket.NO_WAY) {
+                    choice.onSendFailed(link.number(), System.nanoTime());
+                } else if (links.length == 1 || choice.health(link.number()).isUp()) {
+                    isFull |= sent == 0;
+                    isTaken |= sent > 0;
+                }
             }
-            if (sent < end - at) {
-                return 0;
-            }
-            at = end;
         }
-        refusedRows++;
-        if (refusedRows == REFUSED_ROWS_LIMIT) {
-            LOG.warn("The kernel refuses segmentation offload on this link; datagrams are sent one by one from now on");
-            segmentsAtOnce = 1;
-        }
-        return to - from;
+        return isFull && !isTaken ? 0 : to - from;
     }
 
     /** Sends a receiver's report to the sender; reports about the data of a multicast group go to the group instead. */
@@ -329,14 +357,19 @@ final class LinkPort implements AutoCloseable {
         final int bytes = report.remaining();
         final boolean isOfGroup = groupControl != null && Segments.reportedStreamId(report) == AeronSession.DATA_STREAM;
         final int peer = sessionIds.peerOf(Segments.reportedSessionId(report));
-        final InetSocketAddress receiver = peer == SessionIds.NOBODY ? sender : addresses.replacing(peer, sender);
-        final int sent = socket.send(report, isOfGroup ? groupControl : receiver);
+        if (peer != SessionIds.NOBODY && hadOtherLinks) {
+            // Aeron remembers the address at which the stream began, whose link may be dead or gone.
+            return sendToPeer(report, report.position(), report.limit(), peer);
+        }
+        final InetSocketAddress receiver =
+                peer == SessionIds.NOBODY ? sender : addresses().replacing(peer, sender);
+        final int sent = links[0].socket().send(report, isOfGroup ? groupControl : receiver);
         return sent == LinkSocket.NO_WAY ? bytes : sent;
     }
 
     @Override
     public void close() {
-        addresses.close();
-        socket.close();
+        closeRetired();
+        Stream.of(links).forEach(UdpLink::close);
     }
 }

@@ -17,6 +17,7 @@ import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one UDP port of a node. Everything is sent from it and received on it, so a firewall that passes this port passes
- * everything, whether it is stateful or not. If data goes to a multicast group, the group's port is received as well.
+ * The one UDP port of a node on a link. Everything is sent from it and received on it, so a firewall that passes this
+ * port passes everything, whether it is stateful or not. If data goes to a multicast group, the group's port is
+ * received as well.
  *
  * <p>The port opens when this host has the node's address. Until then, and where there is no route to a peer, frames
  * are lost, as they could be in the network. Called only by the loop.
@@ -237,7 +239,7 @@ final class LinkSocket implements AutoCloseable {
         }
         try {
             return socket.send(datagram, to);
-        } catch (final IOException noWay) {
+        } catch (final IOException | UnsupportedAddressTypeException noWay) {
             counters.increment(Counter.UNREACHABLE);
             return NO_WAY;
         }
@@ -256,7 +258,7 @@ final class LinkSocket implements AutoCloseable {
         }
         try {
             return socket.send(datagrams, to);
-        } catch (final IOException refused) {
+        } catch (final IOException | UnsupportedAddressTypeException refused) {
             return NOT_CUT;
         }
     }

@@ -45,7 +45,10 @@ final class PeerAddresses implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
     private static final Pattern IPV4_LITERAL = Pattern.compile("[0-9.]+");
 
-    /** A node with the name or literal that the nodelist has for it; null if the node was removed. */
+    /**
+     * A node with the name or literal that the nodelist has for it; empty if it has none on this link, null if the node
+     * was removed.
+     */
     private static final class Entry {
         private final NodeId node;
         private final String host;
@@ -68,6 +71,7 @@ final class PeerAddresses implements AutoCloseable {
         Entry(final NodeId node, final String host) {
             this.node = node;
             this.host = host;
+            this.isResolved = "".equals(host);
         }
 
         /** The same node with another name. Its old address is used until the new one is known. */
@@ -108,6 +112,7 @@ final class PeerAddresses implements AutoCloseable {
 
         boolean isName() {
             return host != null
+                    && !host.isEmpty()
                     && host.indexOf(':') < 0
                     && !IPV4_LITERAL.matcher(host).matches();
         }
@@ -121,7 +126,7 @@ final class PeerAddresses implements AutoCloseable {
     private final int port;
     private final LinkHost.NameLookup names;
     private final CountDownLatch firstLookups = new CountDownLatch(1);
-    private volatile Entry[] entries = {};
+    private volatile Entry[] entries;
     private Thread lookups;
     private volatile boolean isLoopbackReported;
 
@@ -131,7 +136,18 @@ final class PeerAddresses implements AutoCloseable {
             final NodeId self,
             final int port,
             final LinkHost.NameLookup names) {
-        this.self = addresses.headMap(self).size();
+        this(addresses, self, port, names, List.copyOf(addresses.keySet()));
+    }
+
+    /** The same, where nodes have numbers already: their places in {@code numbered}, which contains this node. */
+    PeerAddresses(
+            final SortedMap<NodeId, String> addresses,
+            final NodeId self,
+            final int port,
+            final LinkHost.NameLookup names,
+            final List<NodeId> numbered) {
+        this.entries = numbered.stream().map(node -> new Entry(node, null)).toArray(Entry[]::new);
+        this.self = numbered.indexOf(self);
         this.port = port;
         this.names = names;
         change(addresses);
@@ -174,6 +190,11 @@ final class PeerAddresses implements AutoCloseable {
             }
         }
         return UNLISTED;
+    }
+
+    /** All nodes that have a number, in that order. */
+    List<NodeId> numbered() {
+        return Stream.of(entries).map(entry -> entry.node).toList();
     }
 
     /** How many numbers were given to nodes. */

@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.aeron.protocol.HeaderFlyweight;
+import io.totemic.totem.link.LinkStatus.Kind;
 import io.totemic.totem.link.core.PathSearch;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -20,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * {@link PathSearch} finds that length for each peer.
  *
  * <p>A probe is a frame of a type that Aeron skips: length, version 0, kind (probe or answer), a number that only a
- * receiver of the probe can know, and the length of the probe. An answer consists of the header alone. Called only by
- * the loop.
+ * receiver of the probe can know, and the length of the probe. An answer consists of the header alone. A ping is a
+ * probe with a fresh number, and a mark for the counters of its receiver. Called only by the loop.
  */
 final class PeerPaths {
 
@@ -34,8 +35,16 @@ final class PeerPaths {
     private static final int LONGEST_DATAGRAM_BYTES = 65_507;
     private static final int NUMBER_OFFSET = 8;
     private static final int ASKED_OFFSET = 16;
+    private static final int PING_OFFSET = 20;
     private static final byte ASK = 0;
     private static final byte ANSWER = 1;
+
+    /** Takes the answers to pings. */
+    @FunctionalInterface
+    interface Answers {
+        /** Returns the round trip in ns; negative if the answer does not count. */
+        long onAnswer(int node, long ping, long nowNs);
+    }
 
     /** What is known of one peer. */
     private static final class Peer {
@@ -46,6 +55,8 @@ final class PeerPaths {
         private boolean isAtItsAddress;
         private long atItsAddressNs;
         private int reportedBytes;
+        private long lastPing;
+        private long askedNs;
 
         Peer(final PathSearch search, final long number) {
             this.search = search;
@@ -55,6 +66,8 @@ final class PeerPaths {
 
     private final PeerAddresses addresses;
     private final LinkSocket socket;
+    private final UdpLink link;
+    private final Answers answers;
     private final SecureRandom random = new SecureRandom();
     private final int limitBytes;
     private final int headerBytes;
@@ -70,8 +83,15 @@ final class PeerPaths {
      * @param limitBytes longest datagram that this host sends in one piece, without the {@code headerBytes} of IP and
      *     UDP
      */
-    PeerPaths(final PeerAddresses addresses, final LinkSocket socket, final int limitBytes, final int headerBytes) {
-        this.addresses = addresses;
+    PeerPaths(
+            final UdpLink link,
+            final LinkSocket socket,
+            final Answers answers,
+            final int limitBytes,
+            final int headerBytes) {
+        this.link = link;
+        this.answers = answers;
+        this.addresses = link.addresses();
         this.socket = socket;
         this.limitBytes = limitBytes / PathSearch.STEP_BYTES * PathSearch.STEP_BYTES;
         this.headerBytes = headerBytes;
@@ -95,6 +115,29 @@ final class PeerPaths {
     /** Maximum length of a datagram at the moment, without the headers of IP and UDP. */
     int usableBytes() {
         return usableBytes;
+    }
+
+    /** The same for one peer. */
+    int usableBytes(final int node) {
+        return peers[node].search.usableBytes();
+    }
+
+    boolean isHeard(final int node) {
+        return peers[node].isHeard;
+    }
+
+    /**
+     * Sends a ping as long as the datagrams of data, so that a link that passes only short ones is noticed. Returns the
+     * same as {@link LinkSocket#send}.
+     */
+    int ping(final int node, final long ping, final int datagramBytes) {
+        final int bytes = Math.min(datagramBytes, usableBytes(node));
+        peers[node].lastPing = ping;
+        writeProbe(bytes, ASK, peers[node].number + ping, bytes);
+        probe.put(PING_OFFSET, (byte) 1);
+        final int sent = socket.send(probe, addresses.of(node));
+        link.meter(node).onSent(Kind.PING, 1, sent);
+        return sent;
     }
 
     /**
@@ -131,19 +174,15 @@ final class PeerPaths {
                 peer.isAtItsAddress = false;
                 addresses.isHeard(node, false);
             }
-            if (!peer.isHeard) {
-                continue;
-            }
-            if (nowNs - peer.heardNs > HEARD_NS) {
-                peer.isHeard = false;
-                continue;
-            }
-            if (addresses.of(node) == null) {
+            peer.isHeard &= nowNs - peer.heardNs <= HEARD_NS;
+            // Nothing is heard on a standby link until pings are short enough for it.
+            if (!(peer.isHeard || link.isPinged()) || !addresses.isPeer(node) || addresses.of(node) == null) {
                 continue;
             }
             for (final int bytes : peer.search.ask(nowNs)) {
                 writeProbe(bytes, ASK, peer.number, bytes);
-                socket.send(probe, addresses.of(node));
+                peer.askedNs = nowNs;
+                link.meter(node).onSent(Kind.PMTU, 1, socket.send(probe, addresses.of(node)));
             }
             tell(node, peer);
         }
@@ -167,17 +206,39 @@ final class PeerPaths {
         }
         if (kind == ASK) {
             writeProbe(PROBE_HEADER_BYTES, ANSWER, number, bytes);
-            socket.send(probe, source);
+            countAnswered(source, frame.getByte(PING_OFFSET) != 0, bytes, socket.send(probe, source));
             return bytes;
         }
         final int asked = frame.getInt(ASKED_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        for (final Peer peer : peers) {
-            if (peer.number == number) {
+        for (int node = 0; node < peers.length; node++) {
+            final Peer peer = peers[node];
+            final long ping = number - peer.number;
+            if (ping == 0) {
+                link.meter(node).onReceived(Kind.PMTU, 1, bytes);
+                if (!link.isPinged() && peer.search.isSettled()) {
+                    link.onRoundTrip(node, nowNs - peer.askedNs);
+                }
                 peer.search.onAnswer(asked, nowNs);
                 usableBytes = narrowest();
+            } else if (ping > 0 && ping <= peer.lastPing) {
+                link.meter(node).onReceived(Kind.PONG, 1, bytes);
+                final long roundTripNs = answers.onAnswer(node, ping, nowNs);
+                if (roundTripNs >= 0) {
+                    link.onRoundTrip(node, roundTripNs);
+                    onHeard(node, source, nowNs);
+                }
             }
         }
         return bytes;
+    }
+
+    private void countAnswered(final InetSocketAddress source, final boolean isPing, final int bytes, final int sent) {
+        for (int node = 0; node < peers.length; node++) {
+            if (source.equals(addresses.of(node))) {
+                link.meter(node).onReceived(isPing ? Kind.PING : Kind.PMTU, 1, bytes);
+                link.meter(node).onSent(isPing ? Kind.PONG : Kind.PMTU, 1, sent);
+            }
+        }
     }
 
     private void writeProbe(final int bytes, final byte kind, final long number, final int asked) {
@@ -188,6 +249,7 @@ final class PeerPaths {
         probe.putShort(HeaderFlyweight.TYPE_FIELD_OFFSET, (short) HeaderFlyweight.HDR_TYPE_EXT);
         probe.putLong(NUMBER_OFFSET, number);
         probe.putInt(ASKED_OFFSET, asked);
+        probe.put(PING_OFFSET, (byte) 0);
     }
 
     private int narrowest() {

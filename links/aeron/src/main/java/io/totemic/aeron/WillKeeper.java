@@ -4,12 +4,11 @@
  */
 package io.totemic.aeron;
 
-import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LastWill;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +46,11 @@ final class WillKeeper {
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM PIPE
             set -f
-            IFS= read -r will && IFS= read -r port && IFS= read -r peers || exit 0
+            IFS= read -r will && IFS= read -r peers || exit 0
             while IFS= read -r word; do [ "$word" = gone ] && exit 0; peers=$word; done
             for pause in 0 0.02 0.1 0.5; do
                 [ "$pause" = 0 ] || sleep "$pause"
-                for peer in $peers; do printf "$will" >"/dev/udp/$peer/$port"; done
+                for peer in $peers; do printf "$will" >"/dev/udp/$peer"; done
             done
             """;
 
@@ -62,7 +61,7 @@ final class WillKeeper {
     private static final Set<Process> KEPT = ConcurrentHashMap.newKeySet();
 
     private final LastWill will;
-    private final int port;
+
     private final Consumer<Boolean> onKept;
 
     // Guarded by this.
@@ -73,12 +72,10 @@ final class WillKeeper {
     /**
      * A keeper without a helper yet.
      *
-     * @param port where all peers receive
      * @param onKept is told whether a helper runs
      */
-    WillKeeper(final LastWill will, final int port, final Consumer<Boolean> onKept) {
+    WillKeeper(final LastWill will, final Consumer<Boolean> onKept) {
         this.will = will;
-        this.port = port;
         this.onKept = onKept;
     }
 
@@ -121,7 +118,7 @@ final class WillKeeper {
         }
         KEPT.add(started);
         process = started;
-        tell(escaped(WillDatagram.of(will)) + "\n" + port + "\n" + peers);
+        tell(escaped(WillDatagram.of(will)) + "\n" + peers);
         onKept.accept(true);
     }
 
@@ -138,13 +135,18 @@ final class WillKeeper {
         LOG.warn("This node has no last will, so the others would notice its crash only by timeouts: {}", reason);
     }
 
-    /** Keeps the will for these nodes from now on. The shell gets no names, which it might resolve differently. */
-    synchronized void change(final Map<NodeId, InetAddress> nodes) {
-        peers = nodes.entrySet().stream()
-                .filter(node -> !node.getKey().equals(will.node()))
-                .map(node -> node.getValue().getHostAddress())
+    /**
+     * Keeps the will for these ports of the peers from now on. The shell gets no names, which it might resolve
+     * differently.
+     */
+    synchronized void change(final List<InetSocketAddress> ports) {
+        final String next = ports.stream()
+                .map(port -> port.getAddress().getHostAddress() + "/" + port.getPort())
                 .collect(Collectors.joining(" "));
-        tell(peers);
+        if (!next.equals(peers)) {
+            peers = next;
+            tell(peers);
+        }
     }
 
     /** The node has left the ring in an orderly way: there is nothing to announce. */

@@ -11,6 +11,7 @@ import io.totemic.aeron.DataDestination.MultiDestination;
 import io.totemic.aeron.DataDestination.Multicast;
 import io.totemic.aeron.LinkCounters.Counter;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.PortTakenException;
 import io.totemic.totem.link.SharedFolder;
@@ -387,7 +388,7 @@ final class AeronLinksTest {
         final AtomicReference<LinkState> state = new AtomicReference<>();
         try (AeronLinks links = new AeronLinks(
                 LinkBench.settings(1, 1, 35421, WINDOW, EACH, Optional.empty())
-                        .with(new TreeMap<>(Map.of(NodeId.of(1), "pod"))),
+                        .with(LinkPlan.of(35421, new TreeMap<>(Map.of(NodeId.of(1), "pod")))),
                 LinkHost.system().with((LinkHost.NameLookup) name -> List.of(InetAddress.getByName(answer.get()))))) {
             links.onState(state::set);
             assertThat(state.get().problem()).contains("198.51.100.3 is not open");

@@ -14,11 +14,12 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,10 +34,10 @@ final class WillKeeperTest {
     private final BlockingQueue<Boolean> kept = new LinkedBlockingQueue<>();
 
     private WillKeeper start(final DatagramSocket peer) {
-        final WillKeeper keeper = new WillKeeper(will, peer.getLocalPort(), kept::add);
+        final WillKeeper keeper = new WillKeeper(will, kept::add);
         // As on a node that starts alone.
         keeper.start(WillKeeper.SHELLS);
-        keeper.change(Map.of(NodeId.of(1), peer.getLocalAddress(), NodeId.of(2), peer.getLocalAddress()));
+        keeper.change(Collections.nCopies(2, new InetSocketAddress(peer.getLocalAddress(), peer.getLocalPort())));
         assumeThat(Path.of("/bin/bash")).exists();
         assertThat(kept.remove()).isTrue();
         return keeper;
@@ -67,9 +68,9 @@ final class WillKeeperTest {
     void shouldTellThePeersOfTheLastNodelist() throws IOException {
         final InetAddress added = InetAddress.getByAddress(new byte[] {127, 0, 0, 9});
         try (DatagramSocket peer = peer();
-                DatagramSocket next = new DatagramSocket(peer.getLocalPort(), added)) {
+                DatagramSocket next = new DatagramSocket(0, added)) {
             final WillKeeper keeper = start(peer);
-            keeper.change(Map.of(NodeId.of(9), added));
+            keeper.change(List.of(new InetSocketAddress(added, next.getLocalPort())));
             keeper.closePipe();
 
             assertThat(receive(next, 20_000)).isEqualTo(WillDatagram.of(will));
@@ -90,7 +91,7 @@ final class WillKeeperTest {
 
     @Test
     void shouldReportThatThereIsNoShell() {
-        new WillKeeper(will, 1, kept::add).start(List.of("/absent/bash"));
+        new WillKeeper(will, kept::add).start(List.of("/absent/bash"));
 
         assertThat(kept).containsExactly(false);
     }

@@ -203,6 +203,18 @@ public final class SimulatedCluster {
         return act(new Action.Mend(from, to));
     }
 
+    /** Like {@link #cut}, on one of the links of the configuration. Nodes move to another link if they have one. */
+    public SimulatedCluster cutLink(final int link, final NodeSet from, final NodeSet to) {
+        run.setLinkCut(link, from, to, true);
+        return this;
+    }
+
+    /** Ends a {@link #cutLink}. */
+    public SimulatedCluster mendLink(final int link, final NodeSet from, final NodeSet to) {
+        run.setLinkCut(link, from, to, false);
+        return this;
+    }
+
     /** Applies these conditions to the links from {@code from} to {@code to} from now on. */
     public SimulatedCluster degrade(final NodeSet from, final NodeSet to, final LinkConditions conditions) {
         return act(new Action.Degrade(from, to, List.of(FrameStream.values()), conditions));

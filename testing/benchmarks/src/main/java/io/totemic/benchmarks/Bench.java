@@ -5,6 +5,7 @@
 package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.compare.CompareCommand;
+import io.totemic.benchmarks.compare.CompareLinksCommand;
 import io.totemic.benchmarks.compare.LatencyCommand;
 import io.totemic.benchmarks.compare.member.JGroupsMemberCommand;
 import io.totemic.benchmarks.compare.member.TotemicMemberCommand;
@@ -40,6 +41,7 @@ public final class Bench implements CommandProvider {
         final CommandLine commands = SystemTests.commandLine();
         List.of(
                         new CompareCommand(),
+                        new CompareLinksCommand(),
                         new CompareMapsCommand(),
                         new FailoverCommand(),
                         new FootprintCommand(),

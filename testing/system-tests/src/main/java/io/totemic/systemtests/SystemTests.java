@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
             HttpLoadScenario.class,
             IdleScenario.class,
             KillsScenario.class,
+            LinksScenario.class,
             LossScenario.class,
             MapFaultsScenario.class,
             NetworksScenario.class,

@@ -56,6 +56,8 @@ final class SlowScenariosTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "links",
+                "links --mode active",
                 "networks --seconds 20",
                 "people",
                 "takeover --kills 6 --silent 2 --restarts 3 --partitions 3",

@@ -53,6 +53,8 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     private long sentDataFrames;
     private KeyState keys = KeyState.NONE;
     private List<Nodelist.Entry> nodelist = List.of();
+    private TotemMessage lastToken;
+    private NodeId lastTokenTarget;
     private Join lastJoin;
     private long lastJoinNs = Long.MIN_VALUE;
 
@@ -69,6 +71,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         this.envelopes = envelopes;
         this.epoch = epoch;
         this.time = time;
+        links.onFailover(this::repeatToken);
     }
 
     @Override
@@ -94,6 +97,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     @Override
     public void broadcastJoin(final Join join) {
         counts.onSent(FrameCounts.Kind.JOIN);
+        lastTokenTarget = null;
         lastJoin = join;
         lastJoinNs = time.nowNs();
         ownFrames.addLast(join);
@@ -199,7 +203,16 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         return sentDataFrames;
     }
 
+    /** A link that has failed may have lost the token, and the ring would stand until its retransmission. */
+    private void repeatToken(final NodeId peer) {
+        if (peer.equals(lastTokenTarget)) {
+            unicast(peer, lastToken);
+        }
+    }
+
     private void unicast(final NodeId target, final TotemMessage message) {
+        lastToken = message;
+        lastTokenTarget = target;
         if (target.equals(self)) {
             ownFrames.addLast(message);
         } else {

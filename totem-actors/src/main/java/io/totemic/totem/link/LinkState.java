@@ -6,16 +6,53 @@ package io.totemic.totem.link;
 
 import io.totemic.protocol.NodeId;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 /**
- * Where the nodes are, as far as a link knows.
+ * Where the nodes are, and how the links to them are doing.
  *
- * @param addresses of the nodes whose names have been resolved, this one included
- * @param problem why this node does not have its port; empty if it has
+ * @param addresses of the nodes whose names have been resolved, this one included, on the lowest link
+ * @param problem why this node has no port; empty if it has one
+ * @param links each link to each peer, ordered by link and peer
  */
-public record LinkState(Map<NodeId, InetAddress> addresses, String problem) {
+public record LinkState(Map<NodeId, InetAddress> addresses, String problem, List<LinkStatus> links) {
     public LinkState {
         addresses = Map.copyOf(addresses);
+        links = List.copyOf(links);
+    }
+
+    /** Whether there are several links. */
+    public boolean isRedundant() {
+        return links.stream().anyMatch(each -> each.link() != links.get(0).link());
+    }
+
+    /** One link to one peer; empty if there is none. */
+    public Optional<LinkStatus> find(final int link, final NodeId peer) {
+        return links.stream()
+                .filter(each -> each.link() == link && each.peer().equals(peer))
+                .findFirst();
+    }
+
+    /** The links that are down although their peer is reached over another one. */
+    public List<LinkStatus> failed() {
+        final Set<NodeId> reached = reachedOver(link -> true);
+        return links.stream()
+                .filter(each -> !each.isConnected() && reached.contains(each.peer()))
+                .toList();
+    }
+
+    /** The peers to which one of these links is connected. */
+    public SortedSet<NodeId> reachedOver(final IntPredicate numbers) {
+        return links.stream()
+                .filter(each -> each.isConnected() && numbers.test(each.link()))
+                .map(LinkStatus::peer)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

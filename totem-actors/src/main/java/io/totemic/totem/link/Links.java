@@ -48,6 +48,11 @@ public interface Links extends AutoCloseable {
      */
     void change(SortedMap<NodeId, String> addresses);
 
+    /** Replaces the nodelist and the links. By default only the lowest link is used. */
+    default void change(final LinkPlan plan) {
+        change(plan.addressesOn(plan.first().number()));
+    }
+
     /** Runs driver and client, and offers refused frames again. Returns the work done. */
     int drive();
 
@@ -64,6 +69,9 @@ public interface Links extends AutoCloseable {
      * @param heir receives each will that arrives, genuine or not
      */
     default void onLastWill(final Consumer<LastWill> heir) {}
+
+    /** Sets who is told, during {@link #drive()}, that frames to a peer take another link, and the last may be lost. */
+    default void onFailover(final Consumer<NodeId> listener) {}
 
     /**
      * Called after a pause so long that the ring has gone on without this node: opens the incoming streams again, so

@@ -45,6 +45,11 @@ public abstract class PassingLinks implements Links {
     }
 
     @Override
+    public void change(final LinkPlan plan) {
+        links.change(plan);
+    }
+
+    @Override
     public int drive() {
         return links.drive();
     }
@@ -62,6 +67,11 @@ public abstract class PassingLinks implements Links {
     @Override
     public void onLastWill(final Consumer<LastWill> heir) {
         links.onLastWill(heir);
+    }
+
+    @Override
+    public void onFailover(final Consumer<NodeId> listener) {
+        links.onFailover(listener);
     }
 
     @Override

@@ -30,7 +30,9 @@ public record NodeEvents(long journal, long last, long missed, List<Event> event
             boolean connected,
             String connection,
             int processId,
-            String program) {}
+            String program,
+            int link,
+            long nodeId) {}
 
     public NodeEvents {
         events = List.copyOf(events);

@@ -6,7 +6,9 @@ package io.totemic.daemon.notify.core;
 
 import io.totemic.daemon.notify.core.NodeEvents.Event;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Puts the events of a node into the words of corosync-notifyd(8).
@@ -16,6 +18,9 @@ import java.util.List;
 public final class Reporter {
 
     private final NodeNames nodes;
+
+    /** Whether links were last reported as working, by peer and link. */
+    private final Map<Long, Map<Integer, Boolean>> links = new HashMap<>();
 
     /** As in Corosync, a node counts as not quorate at first, so that only its quorum is reported. */
     private boolean isQuorate;
@@ -47,6 +52,7 @@ public final class Reporter {
                         reports.addAll(quorum(event.quorate(), event.atMs(), event.reason()));
                     }
                 }
+                case "link" -> addLink(event.link(), event.nodeId(), event.connected(), event.atMs(), reports);
                 case "client" -> reports.add(client(event));
                 default -> {
                     // A newer node may have events that nobody here knows.
@@ -56,20 +62,30 @@ public final class Reporter {
         return reports;
     }
 
-    /** A node has one link, which counts as working while the other node is on the ring. */
+    /** A single link has no events of its own, and counts as working while the other node is on the ring. */
     private void addPresence(final long node, final boolean isMember, final Event ring, final List<Report> reports) {
         final String state = isMember ? "joined" : "left";
         reports.add(about(node, "node-" + state, ring.atMs(), "ip:" + nodes.address(node) + " " + state)
                 .with("RING_ID", ring.ringId())
                 .with("REASON", ring.cause()));
-        if (node != nodes.self()) {
+        if (node != nodes.self()
+                && !(isMember && links.getOrDefault(node, Map.of()).containsValue(true))) {
+            addLink(nodes.link(), node, isMember, ring.atMs(), reports);
+        }
+    }
+
+    private void addLink(
+            final int link, final long node, final boolean isUp, final long atMs, final List<Report> reports) {
+        final Boolean wasUp =
+                links.computeIfAbsent(node, added -> new HashMap<>()).put(link, isUp);
+        if (wasUp == null || wasUp != isUp) {
             reports.add(about(
                             nodes.self(),
-                            isMember ? "link-up" : "link-down",
-                            ring.atMs(),
-                            "link " + nodes.link() + " to node " + Long.toUnsignedString(node) + " is now "
-                                    + (isMember ? "operational" : "disconnected"))
-                    .with("LINK", Integer.toString(nodes.link()))
+                            isUp ? "link-up" : "link-down",
+                            atMs,
+                            "link " + link + " to node " + Long.toUnsignedString(node) + " is now "
+                                    + (isUp ? "operational" : "disconnected"))
+                    .with("LINK", Integer.toString(link))
                     .with("PEER_ID", Long.toUnsignedString(node))
                     .with("PEER_NAME", nodes.name(node))
                     .with("PEER_ADDRESS", nodes.address(node)));

@@ -24,16 +24,30 @@ final class ReporterTest {
 
     private static Event ring(final List<Long> joined, final List<Long> left) {
         return new Event(
-                1, AT_MS, "ring", "1.2c", joined, left, "the token was lost", false, null, false, null, 0, null);
+                1, AT_MS, "ring", "1.2c", joined, left, "the token was lost", false, null, false, null, 0, null, 0, 0);
     }
 
     private static Event quorum(final boolean isQuorate) {
-        return new Event(2, AT_MS, "quorum", null, null, null, null, isQuorate, "1 of 3", false, null, 0, null);
+        return new Event(2, AT_MS, "quorum", null, null, null, null, isQuorate, "1 of 3", false, null, 0, null, 0, 0);
     }
 
     private static Event client(final boolean isConnected) {
         return new Event(
-                3, AT_MS, "client", null, null, null, null, false, null, isConnected, "0x2f", 4711, "crm\n$(reboot)");
+                3,
+                AT_MS,
+                "client",
+                null,
+                null,
+                null,
+                null,
+                false,
+                null,
+                isConnected,
+                "0x2f",
+                4711,
+                "crm\n$(reboot)",
+                0,
+                0);
     }
 
     private List<Report> on(final Event... events) {
@@ -101,5 +115,15 @@ final class ReporterTest {
                 .extracting(Report::text)
                 .containsExactly("12 events were missed: the node no longer has them", "db1[1] is now quorate");
         assertThat(reports.get(0).facts()).containsEntry("TOTEMIC_EVENT", "events-missed");
+    }
+
+    @Test
+    void shouldReportEachChangeOfAStandbyLinkOnce() {
+        final Event down = new Event(1, AT_MS, "link", null, null, null, null, false, null, false, null, 0, null, 1, 3);
+
+        assertThat(new Reporter(names(false)).on(new NodeEvents(1, 2, 0, List.of(down, down))))
+                .singleElement()
+                .asString()
+                .contains("db1[1] link 1 to node 3 is now disconnected");
     }
 }

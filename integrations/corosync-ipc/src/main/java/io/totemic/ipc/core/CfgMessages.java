@@ -6,6 +6,7 @@ package io.totemic.ipc.core;
 
 import io.totemic.protocol.NodeId;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Requests, responses and events of the service cfg. */
 public final class CfgMessages {
@@ -64,50 +65,59 @@ public final class CfgMessages {
         return ClientMessage.response(RESPONSES[LOCAL_NODE], 32, ClientError.OK).s32(24, self.value());
     }
 
-    /** The address of a node, of 4 or 16 bytes. */
-    public static ClientMessage address(final byte[] address) {
-        return ClientMessage.response(RESPONSES[NODE_ADDRESSES], 32 + ADDRESS_BYTES, ClientError.OK)
-                .s32(24, address.length == ADDRESS_BYTES ? AF_INET6 : AF_INET)
-                .s32(28, 1)
-                .bytes(32, address);
-    }
+    /**
+     * A link to a node, from the address {@code source} to {@code target}, for datagrams of at most {@code mtuBytes}.
+     */
+    public record NodeLink(int number, boolean isConnected, String source, String target, int mtuBytes) {}
+
+    /** A link of this node, with one character for the state of each node, in ascending order. */
+    public record OwnLink(int number, String address, String states) {}
 
     /**
-     * The status of this node's link.
-     *
-     * @param states one character for each node, in ascending order: n for this node, else a digit that is the sum of 1
-     *     for enabled and 2 for connected
+     * The addresses of a node, of 4 or 16 bytes. The response has one family, so only those like the first are in it.
      */
-    public static ClientMessage ringStatus(final int link, final String address, final String states) {
-        return ClientMessage.response(
+    public static ClientMessage addresses(final List<byte[]> all) {
+        final int bytes = all.get(0).length;
+        final List<byte[]> alike =
+                all.stream().filter(address -> address.length == bytes).toList();
+        final ClientMessage response = ClientMessage.response(
+                        RESPONSES[NODE_ADDRESSES], 32 + alike.size() * ADDRESS_BYTES, ClientError.OK)
+                .s32(24, bytes == ADDRESS_BYTES ? AF_INET6 : AF_INET)
+                .s32(28, alike.size());
+        for (int i = 0; i < alike.size(); i++) {
+            response.bytes(32 + i * ADDRESS_BYTES, alike.get(i));
+        }
+        return response;
+    }
+
+    /** The status of this node's links. */
+    public static ClientMessage ringStatus(final List<OwnLink> links) {
+        final ClientMessage response = ClientMessage.response(
                         RESPONSES[RING_STATUS], 32 + INTERFACES * (NAME_BYTES + STATE_BYTES), ClientError.OK)
-                .s32(24, 1)
-                .text(32, NAME_BYTES, ascii(link + " " + address))
-                .text(32 + INTERFACES * NAME_BYTES, STATE_BYTES, ascii(states));
+                .s32(24, links.size());
+        for (int i = 0; i < links.size(); i++) {
+            final OwnLink link = links.get(i);
+            response.text(32 + i * NAME_BYTES, NAME_BYTES, ascii(link.number() + " " + link.address()))
+                    .text(32 + INTERFACES * NAME_BYTES + i * STATE_BYTES, STATE_BYTES, ascii(link.states()));
+        }
+        return response;
     }
 
-    /**
-     * How {@code node} is reached: from the address {@code source} at the address {@code target}, with datagrams of at
-     * most {@code mtuBytes}.
-     */
-    public static ClientMessage nodeStatus(
-            final NodeId node,
-            final boolean isReachable,
-            final int link,
-            final String source,
-            final String target,
-            final int mtuBytes) {
-        final int reachable = isReachable ? 1 : 0;
-        final int at = 24 + 16 + link * LINK_BYTES;
-        return ClientMessage.response(RESPONSES[NODE_STATUS], 4200, ClientError.OK)
+    /** How {@code node} is reached. */
+    public static ClientMessage nodeStatus(final NodeId node, final List<NodeLink> links) {
+        final ClientMessage response = ClientMessage.response(RESPONSES[NODE_STATUS], 4200, ClientError.OK)
                 .s32(24, STATUS_VERSION)
                 .s32(28, node.value())
-                .u8(32, reachable)
-                .u8(at, 1)
-                .u8(at + 1, reachable)
-                .s32(at + 4, mtuBytes)
-                .text(at + 8, LINK_ADDRESS_BYTES, ascii(source))
-                .text(at + 8 + LINK_ADDRESS_BYTES, LINK_ADDRESS_BYTES, ascii(target));
+                .u8(32, links.stream().anyMatch(NodeLink::isConnected) ? 1 : 0);
+        for (final NodeLink link : links) {
+            final int at = 24 + 16 + link.number() * LINK_BYTES;
+            response.u8(at, 1)
+                    .u8(at + 1, link.isConnected() ? 1 : 0)
+                    .s32(at + 4, link.mtuBytes())
+                    .text(at + 8, LINK_ADDRESS_BYTES, ascii(link.source()))
+                    .text(at + 8 + LINK_ADDRESS_BYTES, LINK_ADDRESS_BYTES, ascii(link.target()));
+        }
+        return response;
     }
 
     /** The response if the node or the version of the status is unknown. */

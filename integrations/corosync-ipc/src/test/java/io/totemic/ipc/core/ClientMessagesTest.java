@@ -195,7 +195,8 @@ class ClientMessagesTest {
 
     @Test
     void shouldTellHowANodeIsReached() {
-        final UnsafeBuffer status = bytes(CfgMessages.nodeStatus(NODE_2, true, 1, "10.0.0.1", "10.0.0.2", 1500));
+        final UnsafeBuffer status = bytes(CfgMessages.nodeStatus(
+                NODE_2, List.of(new CfgMessages.NodeLink(1, true, "10.0.0.1", "10.0.0.2", 1500))));
 
         assertThat(status.capacity()).isEqualTo(4200);
         assertThat(status.getInt(28)).isEqualTo(2);

@@ -51,7 +51,7 @@ public final class CorosyncNodes extends Cluster {
             extract(SCRIPT);
             for (final int node : nodes(setting.nodes())) {
                 Files.createDirectory(own(node));
-                final CorosyncConf text = new CorosyncConf(setting.nodes(), hosts::address)
+                final CorosyncConf text = CorosyncConf.on(hosts, setting.nodes())
                         .with("totem", "transport: " + transport, "ip_version: ipv4")
                         .with("totem", "crypto_cipher: " + (setting.isEncrypted() ? "aes256" : "none"))
                         .with("totem", "crypto_hash: " + (setting.isEncrypted() ? "sha256" : "none"))

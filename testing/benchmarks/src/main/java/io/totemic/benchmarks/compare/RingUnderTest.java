@@ -46,9 +46,25 @@ final class RingUnderTest implements AutoCloseable {
     RingUnderTest(
             final Contender contender, final Setting setting, final RingOptions options, final Contender.Lines lines)
             throws InterruptedException {
+        this(
+                contender,
+                setting,
+                options,
+                lines,
+                new Namespaces("compare-" + contender.label(), setting.nodes(), setting.mtuBytes()));
+    }
+
+    /** The same on these hosts, which it takes over. */
+    RingUnderTest(
+            final Contender contender,
+            final Setting setting,
+            final RingOptions options,
+            final Contender.Lines lines,
+            final Namespaces hosts)
+            throws InterruptedException {
         this.contender = contender;
         this.setting = setting;
-        hosts = new Namespaces("compare-" + contender.label(), setting.nodes(), setting.mtuBytes());
+        this.hosts = hosts;
         cluster = contender.cluster(hosts, setting, options, lines);
         try {
             for (final int node : Cluster.nodes(setting.nodes())) {
@@ -74,6 +90,10 @@ final class RingUnderTest implements AutoCloseable {
 
     Contender contender() {
         return contender;
+    }
+
+    Namespaces hosts() {
+        return hosts;
     }
 
     Setting setting() {

@@ -34,7 +34,7 @@ final class TotemicMembers extends Ring {
     }
 
     private static CorosyncConf configuration(final Hosts hosts, final Setting setting, final List<String> lines) {
-        final CorosyncConf text = new CorosyncConf(setting.nodes(), hosts::address);
+        final CorosyncConf text = CorosyncConf.on(hosts, setting.nodes());
         if (setting.isEncrypted()) {
             text.with("totem", "crypto_cipher: aes256", "key: " + CorosyncConf.KEY);
         } else {

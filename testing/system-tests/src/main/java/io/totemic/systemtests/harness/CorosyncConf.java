@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** The text of a {@code corosync.conf}. Where a key is written twice, the last one counts. */
 public final class CorosyncConf {
@@ -19,12 +20,12 @@ public final class CorosyncConf {
 
     private final Map<String, List<String>> sections = new LinkedHashMap<>();
     private final int nodes;
-    private final IntFunction<String> addresses;
+    private final List<IntFunction<String>> links = new ArrayList<>();
 
     /** For so many nodes, with nothing but what every cluster must have, and logs that {@link RingLog} can read. */
     public CorosyncConf(final int nodes, final IntFunction<String> addresses) {
         this.nodes = nodes;
-        this.addresses = addresses;
+        links.add(addresses);
         with("totem", "version: 2", "cluster_name: bench");
         with("quorum", "provider: corosync_votequorum");
         with("logging", "to_stderr: on", "to_syslog: off", "timestamp: hires");
@@ -41,6 +42,19 @@ public final class CorosyncConf {
         return this;
     }
 
+    /** With a link on each network of these hosts. */
+    public static CorosyncConf on(final Hosts hosts, final int nodes) {
+        final CorosyncConf text = new CorosyncConf(nodes, hosts::address);
+        IntStream.range(1, hosts.links()).forEach(link -> text.withLink(node -> hosts.addressOn(link, node)));
+        return text;
+    }
+
+    /** Adds a link with these addresses. */
+    public CorosyncConf withLink(final IntFunction<String> addresses) {
+        links.add(addresses);
+        return this;
+    }
+
     @Override
     public String toString() {
         final StringBuilder text = new StringBuilder(1024);
@@ -53,7 +67,13 @@ public final class CorosyncConf {
         for (int node = 1; node <= nodes; node++) {
             text.append("    node {\n        nodeid: ").append(node);
             text.append("\n        name: n").append(node);
-            text.append("\n        ring0_addr: ").append(addresses.apply(node)).append("\n    }\n");
+            for (int link = 0; link < links.size(); link++) {
+                text.append("\n        ring")
+                        .append(link)
+                        .append("_addr: ")
+                        .append(links.get(link).apply(node));
+            }
+            text.append("\n    }\n");
         }
         return text.append("}\n").toString();
     }

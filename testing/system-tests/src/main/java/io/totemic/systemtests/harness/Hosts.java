@@ -15,6 +15,16 @@ public interface Hosts extends AutoCloseable {
     /** The address of a node. */
     String address(int node);
 
+    /** The number of networks that join the nodes. */
+    default int links() {
+        return 1;
+    }
+
+    /** The address of a node on one of them. */
+    default String addressOn(final int link, final int node) {
+        return address(node);
+    }
+
     /** What a command begins with that is to run where the node is. */
     default List<String> in(final int node) {
         return List.of();

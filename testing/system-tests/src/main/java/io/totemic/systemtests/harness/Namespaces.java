@@ -22,10 +22,23 @@ public final class Namespaces implements Hosts {
     private static final int SWITCHES = 2;
     private static final int ETHERNET_MTU_BYTES = 1500;
 
+    /** A way in which the cable of a node fails. */
+    public enum Cut {
+        /** The switch drops everything, and nobody is told. */
+        SILENT,
+        /** The switch drops what goes to the node. */
+        ONE_WAY,
+        /** The cable is pulled. */
+        CARRIER,
+        /** The interface is set down, so that sends fail. */
+        INTERFACE
+    }
+
     private final String name;
     private final int nodes;
     private final FileChannel lock;
     private final Thread atExit = new Thread(this::remove, "remove-namespaces");
+    private int links = 1;
 
     /** With so many nodes, all connected, over links of Ethernet's usual MTU. */
     public Namespaces(final String name, final int nodes) {
@@ -89,7 +102,51 @@ public final class Namespaces implements Hosts {
 
     @Override
     public String address(final int node) {
-        return "10.97.0." + node;
+        return addressOn(0, node);
+    }
+
+    @Override
+    public int links() {
+        return links;
+    }
+
+    @Override
+    public String addressOn(final int link, final int node) {
+        return "10.97." + link + "." + node;
+    }
+
+    /** Joins all nodes by another network, of Ethernet's usual MTU. */
+    public Namespaces withNetwork() {
+        final int link = links++;
+        inSwitch("link add %s up type bridge stp_state 0 forward_delay 0 mcast_snooping 0", bridge(link));
+        for (int node = 1; node <= nodes; node++) {
+            inSwitch("link add %s type veth peer name eth%d netns %s", port(link, node), link, space(node));
+            run(node, "ip addr add " + addressOn(link, node) + "/24 dev eth" + link);
+            run(node, "ip link set eth" + link + " up");
+            inSwitch("link set %s master %s up", port(link, node), bridge(link));
+        }
+        return this;
+    }
+
+    /** Cuts a node off one network, or ends that. */
+    public void setCut(final int link, final int node, final Cut cut, final boolean isCut) {
+        final String port = port(link, node);
+        switch (cut) {
+            case SILENT -> inSwitch("link set %s %s", port, isCut ? "nomaster" : "master " + bridge(link));
+            case ONE_WAY ->
+                require("tc -n " + name + "-sw qdisc replace dev " + port + " root pfifo limit "
+                        + (isCut ? 0 : 10_000));
+            case CARRIER -> inSwitch("link set %s %s", port, isCut ? "down" : "up");
+            case INTERFACE -> run(node, "ip link set eth" + link + (isCut ? " down" : " up"));
+        }
+    }
+
+    private static String bridge(final int link) {
+        return link == 0 ? "br0" : "net" + link;
+    }
+
+    private static String port(final int link, final int node) {
+        return (link == 0 ? "" : bridge(link)) + "p" + node;
     }
 
     @Override

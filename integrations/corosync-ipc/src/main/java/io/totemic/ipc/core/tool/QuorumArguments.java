@@ -113,7 +113,7 @@ final class QuorumArguments {
                 return new ToolAnswer(USAGE, option.value(), 1);
             }
             default -> {
-                // -a: there is one link, so each node has one address. Operands are ignored.
+                // -a: only the address on the lowest link is shown. Operands are ignored.
             }
         }
         return null;

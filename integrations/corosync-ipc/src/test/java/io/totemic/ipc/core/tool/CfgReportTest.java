@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ class CfgReportTest {
 
     @Test
     void shouldPrintWhatCorosyncPrints() {
-        final ClusterLink link = link("knet");
+        final List<ClusterLink> link = link("knet");
 
         assertThat(CfgReport.links(link, new CfgRequest.ShowLinks(false, false)))
                 .isEqualTo(ToolAnswer.of("""
@@ -56,8 +57,29 @@ class CfgReportTest {
     }
 
     @Test
+    void shouldShowALinkThatIsDownBesideOneThatIsUp() {
+        final List<ClusterLink> links = List.of(
+                link("knet").get(0),
+                new ClusterLink(
+                        EAST,
+                        "knet",
+                        3,
+                        new TreeMap<>(Map.of(EAST, "10.1.0.1", WEST, "10.1.0.2")),
+                        NodeSet.of(EAST),
+                        Map.of(WEST, 1216)));
+
+        assertThat(CfgReport.links(links, new CfgRequest.ShowLinks(true, false)).output())
+                .endsWith("n31\nLINK ID 3 udp\n\taddr\t= 10.1.0.1\n\tstatus\t= n1\n");
+        assertThat(CfgReport.nodes(links, new CfgRequest.ShowNodes(false)).output())
+                .endsWith("connected mtu: 1500\n   LINK: 3 udp (10.1.0.1->10.1.0.2) enabled mtu: 1216\n\n");
+        assertThat(CfgReport.address(links, new CfgRequest.ShowAddress(12, false))
+                        .output())
+                .isEqualTo("10.0.0.2 10.1.0.2\n");
+    }
+
+    @Test
     void shouldWriteJson() {
-        final ClusterLink link = link("knet");
+        final List<ClusterLink> link = link("knet");
 
         assertThat(CfgReport.links(link, new CfgRequest.ShowLinks(false, true)).output())
                 .isEqualTo("{\"nodeId\": 1, \"transport\": \"knet\", \"links\": [{\"link\": 2, "
@@ -71,13 +93,13 @@ class CfgReportTest {
                 .isEqualTo("{\"nodeId\": 12, \"addresses\": [\"10.0.0.2\"]}\n");
     }
 
-    private static ClusterLink link(final String transport) {
-        return new ClusterLink(
+    private static List<ClusterLink> link(final String transport) {
+        return List.of(new ClusterLink(
                 EAST,
                 transport,
                 2,
                 new TreeMap<>(Map.of(EAST, "10.0.0.1", WEST, "10.0.0.2", ABSENT, "10.0.0.3")),
                 NodeSet.of(EAST, WEST),
-                1500);
+                Map.of(WEST, 1500)));
     }
 }

@@ -1,0 +1,197 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.aeron;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.config.LinkConfig;
+import io.totemic.config.LinkMode;
+import io.totemic.config.LinksConfig;
+import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkAddresses;
+import io.totemic.totem.link.LinkPlan;
+import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Two nodes with two links over real sockets. Each knows the other by the addresses of a relay. */
+@Timeout(60)
+final class RedundantLinksTest {
+    private static final int PORT = 35471;
+    private static final int FRAME_BYTES = 64;
+    private static final int WITH_HEADER_BYTES = 96;
+
+    /** By link and receiving node. */
+    private final DatagramChannel[][] relays = new DatagramChannel[2][3];
+
+    private final int[] carriedBytes = {65_536, 65_536};
+    private final ByteBuffer datagram = ByteBuffer.allocateDirect(65_536);
+    private final List<AeronLinks> nodes = new ArrayList<>();
+    private final List<Integer> received = new ArrayList<>();
+    private LinkState state;
+    private boolean isSplittingRows;
+
+    private static String address(final int link, final int host) {
+        return "127.0." + link + "." + host;
+    }
+
+    private static LinkPlan plan(final int self, final LinkMode mode, final int... links) {
+        final SortedMap<NodeId, LinkAddresses> addresses = new TreeMap<>();
+        for (int node = 1; node <= 2; node++) {
+            final int host = node == self ? node : 10 + node;
+            addresses.put(NodeId.of(node), new LinkAddresses(List.of(address(0, host), address(1, host))));
+        }
+        return new LinkPlan(
+                new LinksConfig(
+                        mode,
+                        IntStream.of(links)
+                                .mapToObj(link -> new LinkConfig(link, PORT + link, 1, 100, 500, 8, 2, 2000))
+                                .toList()),
+                addresses);
+    }
+
+    private void start(final LinkMode mode, final int... links) throws IOException {
+        for (int node = 1; node <= 2; node++) {
+            for (int link = 0; link < 2; link++) {
+                relays[link][node] =
+                        DatagramChannel.open().bind(new InetSocketAddress(address(link, 10 + node), PORT + link));
+                relays[link][node].configureBlocking(false);
+            }
+            nodes.add(new AeronLinks(new AeronLinkSettings(
+                    NodeId.of(node),
+                    plan(node, mode, links),
+                    1500,
+                    128 * 1024,
+                    new DataDestination.MultiDestination(),
+                    Optional.empty())));
+        }
+        nodes.get(0).onState(next -> state = next);
+        await(() -> nodes.stream().allMatch(node -> node.session().isConnectedTo(1)));
+    }
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(nodes);
+        Stream.of(relays).forEach(CloseHelper::closeAll);
+    }
+
+    private void await(final BooleanSupplier condition) throws IOException {
+        final long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - limitNs).as("deadline; %s", state).isNegative();
+            for (int link = 0; link < 2; link++) {
+                nodes.forEach(AeronLinks::drive);
+                pass(link, 1);
+                pass(link, 2);
+            }
+            nodes.get(1).pollData((buffer, offset, length) -> received.add(buffer.getInt(offset)), 64);
+            nodes.get(1).pollTokenAndControl((buffer, offset, length) -> received.add(buffer.getInt(offset)), 64);
+        }
+    }
+
+    private void pass(final int link, final int to) throws IOException {
+        while (relays[link][to].receive(datagram.clear()) != null) {
+            datagram.flip();
+            if (isSplittingRows && link == 0 && datagram.remaining() == 3 * WITH_HEADER_BYTES) {
+                datagram.limit(WITH_HEADER_BYTES);
+            }
+            if (datagram.remaining() <= carriedBytes[link]) {
+                relays[link][3 - to].send(datagram, new InetSocketAddress(address(link, to), PORT + link));
+            }
+        }
+    }
+
+    private void awaitState(final int link, final LinkStatus.State expected) throws IOException {
+        await(() -> state.find(link, NodeId.of(2))
+                .filter(status -> status.state() == expected)
+                .isPresent());
+    }
+
+    /** More than a window, so the reports of the receiver must get through as well. */
+    private void assertCarried() throws IOException {
+        for (int value = 0; value < 300; value++) {
+            received.clear();
+            await(() -> nodes.get(0).session().data().isConnected());
+            nodes.get(0).multicastData(LinkBench.frame(value, 1400), 0, 1400);
+            await(() -> !received.isEmpty());
+            assertThat(received).containsExactly(value);
+        }
+    }
+
+    @Test
+    void shouldReportTheMoveToTheSecondLinkAndGoOnThere() throws IOException {
+        start(LinkMode.PASSIVE, 0, 1);
+        awaitState(0, LinkStatus.State.UP);
+        carriedBytes[0] = 0;
+        nodes.get(0).onFailover(peer -> nodes.get(0).sendToken(peer, LinkBench.frame(7, FRAME_BYTES), 0, FRAME_BYTES));
+        await(() -> received.contains(7));
+        nodes.get(0).onFailover(peer -> {});
+        awaitState(0, LinkStatus.State.DOWN);
+        awaitState(1, LinkStatus.State.UP);
+
+        assertThat(state.failed()).extracting(LinkStatus::link).containsExactly(0);
+        assertCarried();
+    }
+
+    @Test
+    void shouldConnectWhileTheFirstLinkIsDown() throws IOException {
+        carriedBytes[0] = 0;
+        start(LinkMode.PASSIVE, 0, 1);
+        assertCarried();
+    }
+
+    @Test
+    void shouldTakeTheRestOfARowWhoseFirstFrameCameOverTheOtherLink() throws IOException {
+        start(LinkMode.ACTIVE, 0, 1);
+        awaitState(1, LinkStatus.State.UP);
+        assertCarried();
+        received.clear();
+        isSplittingRows = true;
+        for (int value = 1; value <= 3; value++) {
+            nodes.get(0).multicastData(LinkBench.frame(value, FRAME_BYTES), 0, FRAME_BYTES);
+        }
+        await(() -> received.size() >= 3);
+
+        assertThat(received).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void shouldCutDatagramsForTheNarrowerStandbyLink() throws IOException {
+        carriedBytes[1] = 544;
+        start(LinkMode.PASSIVE, 0, 1);
+        await(() -> nodes.get(0).port().datagramBytes() == 544);
+        carriedBytes[0] = 0;
+        awaitState(0, LinkStatus.State.DOWN);
+        assertCarried();
+    }
+
+    @Test
+    void shouldMoveToALinkThatWasAddedAndFreeThePortOfOneThatWasRemoved() throws IOException {
+        start(LinkMode.PASSIVE, 0);
+        for (final int[] links : new int[][] {{0, 1}, {1}}) {
+            nodes.get(0).change(plan(1, LinkMode.PASSIVE, links));
+            nodes.get(1).change(plan(2, LinkMode.PASSIVE, links));
+            awaitState(1, LinkStatus.State.UP);
+        }
+        await(() -> AeronLinks.refusalOf(address(0, 1), PORT).isEmpty());
+        assertCarried();
+    }
+}

@@ -1,0 +1,214 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.compare;
+
+import io.totemic.systemtests.harness.Histograms;
+import io.totemic.systemtests.harness.Namespaces;
+import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.ProcessFigures;
+import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.Scenario;
+import io.totemic.systemtests.harness.ScenarioFailure;
+import io.totemic.systemtests.harness.Traffic;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** What the loss of a link costs, beside Corosync, and what a second link costs. */
+@Command(
+        name = "compare-links",
+        description = "Cuts the two links of three encrypted nodes in turn, of Totemic and of Corosync, and measures"
+                + " the longest delay of a message; then the throughput with one link and with two."
+                + " Needs root.")
+public final class CompareLinksCommand extends Scenario {
+    private static final Setting SETTING = new Setting(true, Setting.ETHERNET_MTU_BYTES, 3);
+    private static final Map<String, Integer> LIMITS_MS = Map.of("passive", 500, "active", 50);
+
+    /** Each node sends 1 000 messages of 1 kB a second, for three seconds. */
+    private static final String PROBES = "PROBE 1000 1000 3";
+
+    /** Longer than the token timeout. */
+    private static final long CUT_MS = 1300;
+
+    private static final int FLAPS = 3;
+    private static final int WARM_UP_RUNS = 5;
+
+    /** knet multiplies its timeout for ten seconds after a failure. */
+    private static final long KNET_REST_S = 5;
+
+    @Option(names = "--modes", split = ",", defaultValue = "passive,active", description = "By default both.")
+    private List<String> modes;
+
+    @Option(names = "--cuts", defaultValue = "20", description = "Cuts of each link; by default ${DEFAULT-VALUE}.")
+    private int cuts;
+
+    @Option(
+            names = "--corosync-cuts",
+            defaultValue = "5",
+            description = "The same for Corosync; by default ${DEFAULT-VALUE}.")
+    private int corosyncCuts;
+
+    @Option(
+            names = "--pairs",
+            defaultValue = "20",
+            description = "Pairs of runs for the throughput; by default ${DEFAULT-VALUE}.")
+    private int pairs;
+
+    @Option(names = "--totem", description = "A further line for section totem; may be repeated.")
+    private List<String> totem = List.of();
+
+    @Override
+    protected String title() {
+        Namespaces.requirePossible();
+        return "Links: three nodes in namespaces, two networks, " + SETTING;
+    }
+
+    @Override
+    protected void run() throws Exception {
+        for (final String mode : modes) {
+            ScenarioFailure.unless(LIMITS_MS.containsKey(mode), mode + " is no mode, must be passive or active");
+            if (cuts > 0) {
+                final double oursMs = longestDelayMs(Contender.TOTEMIC, mode, cuts);
+                report().claim(oursMs <= LIMITS_MS.get(mode), "%s: at most %d ms", mode, LIMITS_MS.get(mode));
+                if (corosyncCuts > 0) {
+                    CorosyncPackages.require();
+                    report().claim(
+                                    oursMs < longestDelayMs(Contender.COROSYNC_KNET, mode, corosyncCuts),
+                                    "%s: shorter than with Corosync",
+                                    mode);
+                }
+            }
+            if (pairs > 0) {
+                compareThroughput(mode);
+            }
+        }
+    }
+
+    private RingUnderTest ring(final Contender contender, final String mode, final int links)
+            throws InterruptedException {
+        final List<String> lines = new ArrayList<>(totem);
+        lines.add("link_mode: " + mode);
+        final Namespaces hosts = new Namespaces("compare-links-" + links, SETTING.nodes());
+        return new RingUnderTest(
+                contender,
+                SETTING,
+                RingOptions.of("--port", "5405"),
+                new Contender.Lines(lines, lines),
+                links == 1 ? hosts : hosts.withNetwork());
+    }
+
+    private double longestDelayMs(final Contender contender, final String mode, final int count) throws Exception {
+        try (RingUnderTest ring = ring(contender, mode, 2)) {
+            final List<Long> calmMs = new ArrayList<>();
+            for (int run = 0; run < WARM_UP_RUNS; run++) {
+                calmMs.add(delayMs(ring, () -> {}));
+            }
+            final long before = ring.formations();
+            final List<List<Long>> delaysMs = List.of(new ArrayList<>(), new ArrayList<>());
+            for (int each = 0; each < 2 * count; each++) {
+                final int round = each / 2;
+                final int link = each % 2;
+                delaysMs.get(link).add(delayMs(ring, () -> cut(ring.hosts(), link, round)));
+                TimeUnit.SECONDS.sleep(contender.isCorosync() ? KNET_REST_S : 0);
+            }
+            final long formed = ring.formations() - before;
+            report().row(
+                            "%s, %s: %d configurations installed, load %s",
+                            contender.label(), mode, formed, ProcessFigures.load());
+            report().row(
+                            "    longest delays in ms: warm-up %s, link 0 %s, link 1 %s",
+                            calmMs, delaysMs.get(0), delaysMs.get(1));
+            if (contender.isTotemic()) {
+                report().claim(formed == 0, "%s: the ring has not changed", mode);
+            }
+            return Math.max(Collections.max(delaysMs.get(0)), Collections.max(delaysMs.get(1)));
+        }
+    }
+
+    /** Each kind of cut in turn, and then flapping. */
+    private static void cut(final Namespaces hosts, final int link, final int round) throws InterruptedException {
+        final Namespaces.Cut[] kinds = Namespaces.Cut.values();
+        final int kind = round % (kinds.length + 1);
+        final int steps = kind == kinds.length ? 2 * FLAPS : 2;
+        for (int step = 0; step < steps; step++) {
+            TimeUnit.MILLISECONDS.sleep(step == 0 ? 200 : CUT_MS / (steps - 1));
+            hosts.setCut(link, 1 + round % SETTING.nodes(), kinds[kind % kinds.length], step % 2 == 0);
+        }
+    }
+
+    /** The longest time from when a message was due until its delivery. Fails if one of ours is lost or doubled. */
+    private static long delayMs(final RingUnderTest ring, final Traffic.Action fault) throws Exception {
+        ring.beginRun();
+        ring.members().forEach(member -> member.send(PROBES));
+        fault.run();
+        final Histogram delays = Histograms.create();
+        for (final NodeProcess member : ring.members()) {
+            Histograms.add(delays, member.await("PROBED", 0).text(2));
+        }
+        final long sent = ring.stop(ring.members());
+        if (ring.contender().isTotemic()) {
+            requireDelivered(ring, sent);
+        }
+        return TimeUnit.NANOSECONDS.toMillis(delays.getMaxValue());
+    }
+
+    private static void requireDelivered(final RingUnderTest ring, final long sent) throws InterruptedException {
+        final long limitNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        while (ring.count().stream().anyMatch(each -> each.messages() < sent) && System.nanoTime() - limitNs < 0) {
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+        final List<RingUnderTest.Counted> all = ring.count();
+        ScenarioFailure.unless(
+                all.stream()
+                        .allMatch(each -> each.messages() == sent
+                                && each.gaps() == 0
+                                && each.hash().equals(all.get(0).hash())),
+                sent + " messages were sent, but delivered were " + all);
+    }
+
+    private void compareThroughput(final String mode) throws InterruptedException {
+        try (RingUnderTest one = ring(Contender.TOTEMIC, mode, 1);
+                RingUnderTest two = ring(Contender.TOTEMIC, mode, 2)) {
+            final DoubleSummaryStatistics ofOne = new DoubleSummaryStatistics();
+            final DoubleSummaryStatistics ofTwo = new DoubleSummaryStatistics();
+            for (int pair = -3 * WARM_UP_RUNS; pair < pairs; pair++) {
+                final double first = messagesPerSecond(one);
+                final double second = messagesPerSecond(two);
+                if (pair >= 0) {
+                    ofOne.accept(first);
+                    ofTwo.accept(second);
+                }
+            }
+            for (final DoubleSummaryStatistics each : List.of(ofOne, ofTwo)) {
+                report().row(
+                                "%s: %.0f messages/s of 1 kB (%.0f to %.0f), load %s",
+                                each == ofOne ? "one link" : "two links, " + mode,
+                                each.getAverage(),
+                                each.getMin(),
+                                each.getMax(),
+                                ProcessFigures.load());
+            }
+            if (mode.equals("passive")) {
+                report().claim(ofTwo.getAverage() >= 0.95 * ofOne.getAverage(), "a passive link costs at most 5 %%");
+            }
+        }
+    }
+
+    private static double messagesPerSecond(final RingUnderTest ring) throws InterruptedException {
+        ring.beginRun();
+        ring.members().forEach(member -> member.send("WRITE 1000"));
+        final RingUnderTest.Counted from = ring.count().get(0);
+        TimeUnit.SECONDS.sleep(1);
+        final RingUnderTest.Counted to = ring.count().get(0);
+        requireDelivered(ring, ring.stop(ring.members()));
+        return (to.messages() - from.messages()) * 1e9 / (to.atNs() - from.atNs());
+    }
+}
