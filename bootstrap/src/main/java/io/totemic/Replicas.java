@@ -9,6 +9,7 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgMessage;
+import io.totemic.inspection.Content;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.storage.LifeStore;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,12 +72,22 @@ public final class Replicas {
     @InternalApi
     public record Begin(CompletableFuture<Boolean> isNeeded) implements Command {}
 
+    /** Complete {@code records} with what encodes label and snapshot, after all commands that were answered so far. */
+    @InternalApi
+    public record Export(CompletableFuture<Supplier<List<byte[]>>> records) implements Command {}
+
+    /** A replica as operators see it. {@code isDurable} is empty for one that has failed, or has not started. */
+    @InternalApi
+    public record Inspection(Status status, Optional<Boolean> isDurable, Content content) {}
+
     /** The registration of one replica; closed when the replica ends. */
     @InternalApi
     public final class Registration implements AutoCloseable {
         private final long number;
         private final ActorRef<Command> replica;
         private volatile Status status;
+        private volatile Optional<Boolean> isDurable = Optional.empty();
+        private volatile Supplier<Content> content = Content.Opaque::new;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
 
         private Registration(final long number, final String group, final ActorRef<Command> replica) {
@@ -87,6 +99,12 @@ public final class Replicas {
         /** Updates whether the replica serves, and the reason if it does not. */
         public void status(final boolean isServing, final String reason) {
             status = new Status(status.group(), isServing, reason);
+        }
+
+        /** Updates what operators see. */
+        public void show(final boolean isNowDurable, final Supplier<Content> now) {
+            isDurable = Optional.of(isNowDurable);
+            content = now;
         }
 
         /** The replica has failed. That is its status until another replica of its group starts. */
@@ -177,6 +195,36 @@ public final class Replicas {
         return all.stream().sorted(Comparator.comparing(Status::group)).toList();
     }
 
+    /** One replica of each group, sorted by group. */
+    @InternalApi
+    public List<Inspection> inspect() {
+        final Map<String, Inspection> all = new TreeMap<>();
+        status().forEach(status ->
+                all.put(status.group(), new Inspection(status, Optional.empty(), new Content.Opaque())));
+        oldestByGroup()
+                .forEach((group, each) ->
+                        all.put(group, new Inspection(each.status, each.isDurable, each.content.get())));
+        return List.copyOf(all.values());
+    }
+
+    /** Sends {@link Export}. The caller needs a timeout, since a replica may end before it reads that. */
+    @InternalApi
+    public CompletableFuture<Supplier<List<byte[]>>> export(final String group) {
+        final Registration registration = oldestByGroup().get(group);
+        if (registration == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("it is closed"));
+        }
+        final Export export = new Export(new CompletableFuture<>());
+        registration.replica.tell(export);
+        return export.records();
+    }
+
+    private Map<String, Registration> oldestByGroup() {
+        final Map<String, Registration> oldest = new TreeMap<>();
+        new TreeMap<>(registrations).values().forEach(each -> oldest.putIfAbsent(each.status.group(), each));
+        return oldest;
+    }
+
     /** Whether all replicas serve; true if there are none. */
     public boolean areServing() {
         return status().stream().allMatch(Status::isServing);
@@ -189,6 +237,11 @@ public final class Replicas {
      *
      * @return whether the replicas were waiting for this call; also false if this node has no replica of the group
      */
+    public CompletionStage<Boolean> forceRecovery(final String group) {
+        return begin(group);
+    }
+
+    /** Another name of {@link #forceRecovery}. */
     public CompletionStage<Boolean> begin(final String group) {
         for (final Registration registration : registrations.values()) {
             if (registration.status.group().equals(group)) {

@@ -239,7 +239,13 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         return spawn(behavior, name, Props.empty());
     }
 
-    /** The same, on another dispatcher. */
+    @Override
+    @InternalApi
+    public Executor callbacks() {
+        return node.callbacks();
+    }
+
+    @Override
     @InternalApi
     public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
         return system.systemActorOf(behavior, name + "-" + spawned.incrementAndGet(), props);

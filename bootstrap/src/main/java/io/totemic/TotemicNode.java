@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 
 /**
  * The node as the actors of an application use it. Code written against this interface runs on a real node
@@ -191,6 +192,18 @@ public interface TotemicNode {
     @InternalApi
     default <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
         throw new UnsupportedOperationException("this node spawns no actors");
+    }
+
+    /** The same, on another dispatcher if the node has several. */
+    @InternalApi
+    default <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
+        return spawn(behavior, name);
+    }
+
+    /** The threads on which application code is called back. */
+    @InternalApi
+    default Executor callbacks() {
+        throw new UnsupportedOperationException("this node calls nothing back");
     }
 
     /** What has happened on this node recently; empty if nobody writes a journal for it. */

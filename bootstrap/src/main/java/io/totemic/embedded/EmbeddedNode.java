@@ -4,6 +4,8 @@
  */
 package io.totemic.embedded;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LeaderElection;
@@ -48,7 +50,12 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws IllegalStateException if the JVM lacks a flag, which the message names
      */
     public static EmbeddedNode startAlone() {
-        return NodeBuilder.startAlone();
+        return startAlone(ConfigFactory.empty());
+    }
+
+    /** The same with further settings, which have the keys of {@code reference.conf}. */
+    public static EmbeddedNode startAlone(final Config config) {
+        return NodeBuilder.startAlone(config);
     }
 
     /** Begins the settings of a node of the cluster with this name. */

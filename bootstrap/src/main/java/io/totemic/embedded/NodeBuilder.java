@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
+import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -22,9 +23,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -47,6 +51,7 @@ public final class NodeBuilder {
     private final SortedMap<Integer, String> peers = new TreeMap<>();
     private Config further = ConfigFactory.empty();
     private String self;
+    private Function<Totemic, CompletionStage<Done>> starter = Totemic::start;
 
     NodeBuilder(final String clusterName) {
         set(TOTEM + "cluster_name", clusterName);
@@ -108,6 +113,13 @@ public final class NodeBuilder {
         return this;
     }
 
+    /** Replaces the call of {@link Totemic#start()}, for the test kit. */
+    @InternalApi
+    public NodeBuilder startedBy(final Function<Totemic, CompletionStage<Done>> other) {
+        starter = other;
+        return this;
+    }
+
     private NodeBuilder set(final String path, final Object value) {
         values.put(path, Objects.requireNonNull(value, path));
         return this;
@@ -123,7 +135,7 @@ public final class NodeBuilder {
         return start(ConfigFactory.defaultOverrides().withFallback(ConfigFactory.defaultApplication()), () -> {});
     }
 
-    static EmbeddedNode startAlone() {
+    static EmbeddedNode startAlone(final Config config) {
         final byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         final NodeBuilder builder = new NodeBuilder("alone").peers("127.0.0.1").set("totemic.last-will", false);
@@ -137,7 +149,7 @@ public final class NodeBuilder {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
-        return builder.start(ConfigFactory.empty(), () -> IoUtil.delete(directory.toFile(), true));
+        return builder.start(config, () -> IoUtil.delete(directory.toFile(), true));
     }
 
     private EmbeddedNode start(final Config application, final Runnable cleanUp) {
@@ -150,7 +162,7 @@ public final class NodeBuilder {
         }
         Adapter.toClassic(system).registerOnTermination(cleanUp);
         try {
-            Totemic.get(system).start().toCompletableFuture().get();
+            starter.apply(Totemic.get(system)).toCompletableFuture().get();
             return new EmbeddedNode(Totemic.get(system));
         } catch (final InterruptedException | ExecutionException e) {
             system.terminate();
@@ -209,8 +221,9 @@ public final class NodeBuilder {
                 .filter(id -> self == null ? isOfThisHost(peers.get(id)) : self.equals(peers.get(id)))
                 .toList();
         if (own.size() != 1) {
-            throw new IllegalStateException(own.size() + " of the peers " + peers.values() + " are "
-                    + (self == null ? "on this host" : self) + ": call self(...) with one of them");
+            throw new IllegalStateException(
+                    own.size() + " of the peers " + peers.values() + " are " + (self == null ? "on this host" : self)
+                            + ": call self(...) with one of them, or set totemic.self in Spring");
         }
         return own.get(0);
     }

@@ -5,7 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.Totemic;
-import io.totemic.calls.Callbacks;
+import io.totemic.TotemicNode;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -52,14 +52,14 @@ public final class LeaderElection implements AutoCloseable {
         default void onDeposed() {}
     }
 
-    private final Totemic totemic;
+    private final TotemicNode totemic;
     private final Locks locks;
     private final Candidate candidate;
 
-    private LeaderElection(final Totemic totemic, final String name, final Listener listener) {
+    private LeaderElection(final TotemicNode totemic, final String name, final Listener listener) {
         this.totemic = totemic;
         locks = Locks.open(totemic, TABLE_PREFIX + Objects.requireNonNull(name, "name"));
-        candidate = new Candidate(locks, Callbacks.of(totemic.system()), listener);
+        candidate = new Candidate(locks, totemic.callbacks(), listener);
         candidate.stand();
     }
 
@@ -70,6 +70,16 @@ public final class LeaderElection implements AutoCloseable {
 
     /** The same, with a listener. */
     public static LeaderElection open(final Totemic totemic, final String name, final Listener listener) {
+        return open((TotemicNode) totemic, name, listener);
+    }
+
+    /** Makes any node a candidate, such as one of the test kit. */
+    public static LeaderElection open(final TotemicNode totemic, final String name) {
+        return open(totemic, name, new Listener() {});
+    }
+
+    /** The same, with a listener. */
+    public static LeaderElection open(final TotemicNode totemic, final String name, final Listener listener) {
         return new LeaderElection(totemic, name, Objects.requireNonNull(listener, "listener"));
     }
 

@@ -6,22 +6,24 @@ package io.totemic.lock;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.inspection.Content;
 import io.totemic.lock.core.LockEffect.Request;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.Token;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.StateMachine;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /** The replicated state machine of a lock, with its codecs. */
-final class LockMachine implements StateMachine<LockState, LockMachine.Change, Boolean> {
+final class LockMachine implements InspectableMachine<LockState, LockMachine.Change, Boolean> {
 
     /** An actor on the sending replica acquires or releases the lock. */
     record Change(Request request, long requestNumber) {}
@@ -99,5 +101,20 @@ final class LockMachine implements StateMachine<LockState, LockMachine.Change, B
 
     private static Token tokenOf(final Place place) {
         return new Token(place.life(), place.index());
+    }
+
+    @Override
+    public Content contentOf(final LockState state) {
+        final List<NodeId> nodes =
+                state.queue().stream().map(owner -> owner.replica().node()).toList();
+        final int holders = Math.min(1, nodes.size());
+        final Content.QueuedLock lock = new Content.QueuedLock(
+                "",
+                false,
+                new Place(state.token().life(), state.token().index()).toSortableString(),
+                nodes.subList(0, holders),
+                nodes.subList(holders, nodes.size()));
+        return new Content.LockQueues(
+                holders, from -> holders > 0 && from.isEmpty() ? Stream.of(lock) : Stream.empty());
     }
 }

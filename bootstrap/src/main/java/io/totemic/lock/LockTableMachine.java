@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.inspection.Content;
 import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.TableCodec;
 import io.totemic.lock.core.TableState;
@@ -13,15 +14,15 @@ import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.lock.core.Token;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.StateMachine;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedSet;
 
 /** The replicated state machine of a lock table, with its codecs. */
-final class LockTableMachine implements StateMachine<TableState, LockTableMachine.Change, Outcome> {
+final class LockTableMachine implements InspectableMachine<TableState, LockTableMachine.Change, Outcome> {
 
     /** What a replica can request. */
     enum Kind {
@@ -135,5 +136,20 @@ final class LockTableMachine implements StateMachine<TableState, LockTableMachin
 
     static Token tokenOf(final Place place) {
         return new Token(place.life(), place.index());
+    }
+
+    @Override
+    public Content contentOf(final TableState state) {
+        return new Content.LockQueues(state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
+    }
+
+    private static Content.QueuedLock describe(final TableState state, final String key) {
+        final Token token = state.token(key);
+        return new Content.QueuedLock(
+                key,
+                state.isShared(key),
+                new Place(token.life(), token.index()).toSortableString(),
+                state.holders(key),
+                state.waiters(key));
     }
 }

@@ -5,6 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.Totemic;
+import io.totemic.TotemicNode;
 import io.totemic.calls.Grant;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
@@ -59,6 +60,11 @@ public final class Locks implements AutoCloseable {
      * @throws IllegalArgumentException if the name has more than 114 bytes
      */
     public static Locks open(final Totemic totemic, final String name) {
+        return open((TotemicNode) totemic, name);
+    }
+
+    /** The same on any node, such as one of the test kit. */
+    public static Locks open(final TotemicNode totemic, final String name) {
         final Runnable onClose =
                 totemic.replicas().expect(LockTable.GROUP_PREFIX + Objects.requireNonNull(name, "name"));
         return new Locks(

@@ -22,10 +22,16 @@ import java.time.Duration;
 public record Lifetime(Duration atLeast, boolean isWhileHere) {
 
     /** Until it is removed. */
-    public static final Lifetime FOR_EVER = new Lifetime(null, false);
+    public static final Lifetime FOREVER = new Lifetime(null, false);
 
     /** As long as the node that wrote it takes part. */
-    public static final Lifetime WHILE_HERE = new Lifetime(null, true);
+    public static final Lifetime EPHEMERAL = new Lifetime(null, true);
+
+    /** Another name of {@link #FOREVER}. */
+    public static final Lifetime FOR_EVER = FOREVER;
+
+    /** Another name of {@link #EPHEMERAL}. */
+    public static final Lifetime WHILE_HERE = EPHEMERAL;
 
     private static final long TICKS_MAX = 1L << 50;
 
@@ -40,7 +46,12 @@ public record Lifetime(Duration atLeast, boolean isWhileHere) {
         }
     }
 
-    /** At least this long. */
+    /** A time to live: at least this long. */
+    public static Lifetime ttl(final Duration time) {
+        return new Lifetime(time, false);
+    }
+
+    /** Another name of {@link #ttl}. */
     public static Lifetime atLeast(final Duration time) {
         return new Lifetime(time, false);
     }

@@ -109,7 +109,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 new Repeater.Subject<>(
                         node,
                         ReplicatedMap.GROUP_PREFIX + name,
-                        new MapMachine(),
+                        new MapMachine(key -> codec.key(key), stored -> codec.entry(stored)
+                                .value()),
                         settings.replication(),
                         MapCodecs.RESULTS,
                         settings.patience()),

@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -157,14 +158,17 @@ final class MapCalls<K, V> {
     }
 
     /** Reads, then writes on the condition that the entry is unchanged, until that holds or the caller gives up. */
-    Reply<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
+    Reply<Entry<V>> update(
+            final K key, final Function<Optional<V>, V> function, final UnaryOperator<Write<K, V>> withLifetime) {
         Objects.requireNonNull(function, "function");
+        final Function<Optional<V>, Write<K, V>> change =
+                before -> withLifetime.apply(Write.put(key, function.apply(before)));
         return withKey(key, encoded -> {
             final Reply<Entry<V>> result = new Reply<>();
             step(
                     result,
                     read(map -> map.find(encoded.get())),
-                    current -> replace(result, key, encoded.get(), function, current));
+                    current -> replace(result, key, encoded.get(), change, current));
             return result;
         });
     }
@@ -173,16 +177,15 @@ final class MapCalls<K, V> {
             final Reply<Entry<V>> result,
             final K key,
             final EntryCodec.Key encoded,
-            final Function<Optional<V>, V> function,
+            final Function<Optional<V>, Write<K, V>> function,
             final Optional<Entry<V>> current) {
-        final V value = function.apply(current.map(Entry::value));
-        final Write<K, V> put = Write.put(key, value);
+        final Write<K, V> put = function.apply(current.map(Entry::value));
         final List<Write<K, V>> writes =
                 List.of(current.map(entry -> put.ifVersion(entry.version())).orElseGet(put::ifAbsent));
         if (!result.isDone()) {
             step(result, write(List.of(key), known -> known.encode(writes, same -> encoded), reply -> reply), reply -> {
                 if (reply instanceof Written<K, V> written) {
-                    result.deliver(new Entry<>(value, written.version()));
+                    result.deliver(new Entry<>(put.value(), written.version()));
                 } else {
                     replace(result, key, encoded, function, ((Unmet<K, V>) reply).current());
                 }

@@ -33,7 +33,7 @@ import java.util.function.Function;
  * stored   bytes, version, tick of its end i64, owner: u8 = 1, node i32, number i32; nine zeros if there is none
  *
  * write    u8 = 1, limit i64, number of changes i32, changes: action u8, condition u8, version, ticks i64,
- *          is owned u8, key bytes, for PUT also value bytes
+ *          is owned u8, key bytes, for a put also value bytes
  * tick     u8 = 2, number i64
  *
  * written  u8 = 1, version
@@ -59,8 +59,12 @@ final class MapCodecs {
     private static final int CHANGE_BYTES = 3 + VERSION_BYTES + Long.BYTES + Integer.BYTES;
 
     /** Actions and conditions are sent as their positions in these lists, so new ones come last. */
-    private static final List<Change.Action> ACTIONS =
-            List.of(Change.Action.PUT, Change.Action.REMOVE, Change.Action.TOUCH, Change.Action.CHECK);
+    private static final List<Change.Action> ACTIONS = List.of(
+            Change.Action.PUT,
+            Change.Action.REMOVE,
+            Change.Action.TOUCH,
+            Change.Action.CHECK,
+            Change.Action.PUT_KEEPING_LIFETIME);
 
     private static final List<Condition.Kind> CONDITIONS =
             List.of(Condition.Kind.ANY, Condition.Kind.ABSENT, Condition.Kind.PRESENT, Condition.Kind.VERSION);
@@ -150,7 +154,9 @@ final class MapCodecs {
                     key,
                     new Condition(kind, kind == Condition.Kind.VERSION ? version : null),
                     action,
-                    action == Change.Action.PUT ? getBytes(buffer) : null,
+                    action == Change.Action.PUT || action == Change.Action.PUT_KEEPING_LIFETIME
+                            ? getBytes(buffer)
+                            : null,
                     ticks,
                     isOwned));
         }

@@ -4,17 +4,32 @@
  */
 package io.totemic.map;
 
+import io.totemic.inspection.Content;
+import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Stored;
 import io.totemic.map.core.Version;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.StateMachine;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
 
 /** {@link MapState} as a replicated state machine. */
-final class MapMachine implements StateMachine<MapState, MapCommand, MapResult> {
+final class MapMachine implements InspectableMachine<MapState, MapCommand, MapResult> {
+
+    private final Function<Bytes, ?> keys;
+    private final Function<Stored, ?> values;
+
+    /** The functions decode entries for operators. */
+    MapMachine(final Function<Bytes, ?> keys, final Function<Stored, ?> values) {
+        this.keys = keys;
+        this.values = values;
+    }
 
     @Override
     public MapState initialState() {
@@ -33,5 +48,30 @@ final class MapMachine implements StateMachine<MapState, MapCommand, MapResult> 
     @Override
     public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
         return state.retain(stayed);
+    }
+
+    @Override
+    public Content contentOf(final MapState state) {
+        return new Content.Entries(
+                state.entries().size(),
+                state.bytes(),
+                from ->
+                        state
+                                .entries()
+                                .tailMap(Bytes.of(from.getBytes(StandardCharsets.ISO_8859_1)))
+                                .entrySet()
+                                .stream()
+                                .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick())));
+    }
+
+    private Content.MapEntry describe(final Bytes key, final Stored stored, final long tick) {
+        return new Content.MapEntry(
+                new String(key.content(), StandardCharsets.ISO_8859_1),
+                () -> keys.apply(key),
+                () -> values.apply(stored),
+                stored.value().length(),
+                EntryCodec.place(stored.version()).toSortableString(),
+                stored.endsAtTick() == Stored.NEVER ? Optional.empty() : Optional.of(stored.endsAtTick() - tick - 1),
+                Optional.ofNullable(stored.owner()).map(GroupMember::node));
     }
 }

@@ -94,6 +94,11 @@ public final class MapSettings<K, V> {
      * A copy with another time for which an operation is repeated before it is answered with a {@link Reason}; 30 s by
      * default.
      */
+    public MapSettings<K, V> withTimeout(final Duration timeout) {
+        return withPatience(timeout);
+    }
+
+    /** Another name of {@link #withTimeout}. */
     public MapSettings<K, V> withPatience(final Duration atMost) {
         return new MapSettings<>(keys, values, limitBytes, atMost, replication);
     }

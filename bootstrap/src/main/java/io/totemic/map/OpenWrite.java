@@ -47,6 +47,17 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
 
     @Override
     public MapCommand command(final Observation<MapState> replica) {
+        final MapCommand.Write write = underStoredKeys(replica);
+        return replica.capabilities().has(Capability.KEPT_LIFETIMES)
+                ? write
+                : new MapCommand.Write(
+                        write.changes().stream()
+                                .map(replica.view().state()::withExplicitLifetime)
+                                .toList(),
+                        limitBytes);
+    }
+
+    private MapCommand.Write underStoredKeys(final Observation<MapState> replica) {
         if (writes.formerKeys().isEmpty()) {
             return new MapCommand.Write(writes.changes(), limitBytes);
         }

@@ -26,6 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -199,6 +200,12 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      */
     public static <K, V> ReplicatedMap<K, V> open(
             final Totemic totemic, final String name, final MapSettings<K, V> settings) {
+        return open((TotemicNode) totemic, name, settings);
+    }
+
+    /** The same on any node, such as one of the test kit. */
+    public static <K, V> ReplicatedMap<K, V> open(
+            final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
         final EntryCodec<K, V> codec = settings.codec(totemic);
         final Runnable onClose = totemic.replicas().expect(GROUP_PREFIX + Objects.requireNonNull(name, "name"));
         return new ReplicatedMap<>(
@@ -292,7 +299,14 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * <p>This is a read followed by a write, so a later write of the same thread may be made first.
      */
     public CompletionStage<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
-        return calls.update(key, function);
+        return calls.update(key, function, UnaryOperator.identity());
+    }
+
+    /** Like {@link #update}, but an entry that exists keeps its lifetime; see {@link Write#keepingTtl}. */
+    public CompletionStage<Entry<V>> updateKeepingTtl(
+            final K key, final Lifetime ifNew, final Function<Optional<V>, V> function) {
+        Objects.requireNonNull(ifNew, "ifNew");
+        return calls.update(key, function, put -> put.withLifetime(ifNew).keepingTtl());
     }
 
     /** Removes an entry. Completes with whether there was one. */

@@ -78,7 +78,26 @@ public final class Write<K, V> {
         return with(Condition.version(new Version(version.life(), version.index())), lifetime);
     }
 
+    /**
+     * The same put, but an entry that exists expires when it would have, and stays with its node if it is ephemeral.
+     * The lifetime of this change is then only for a new entry. While a member lacks capability 15, each such write may
+     * add a second, and moves an ephemeral entry to the node that writes.
+     *
+     * @throws IllegalStateException if this change writes no value
+     */
+    public Write<K, V> keepingTtl() {
+        if (value == null) {
+            throw new IllegalStateException("only a put can keep a TTL, not " + this);
+        }
+        return new Write<>(key, value, Change.Action.PUT_KEEPING_LIFETIME, condition, lifetime);
+    }
+
     /** The same change, with another lifetime of the entry. */
+    public Write<K, V> withLifetime(final Lifetime newLifetime) {
+        return with(condition, newLifetime);
+    }
+
+    /** Another name of {@link #withLifetime}. */
     public Write<K, V> lasting(final Lifetime newLifetime) {
         return with(condition, newLifetime);
     }

@@ -148,6 +148,11 @@ public final class Members implements AutoCloseable {
 
     /** Takes part with these attributes, until it is closed. Open it once on each node. */
     public static Members open(final Totemic totemic, final Map<String, String> attributes) {
+        return open((TotemicNode) totemic, attributes);
+    }
+
+    /** The same on any node, such as one of the test kit. */
+    public static Members open(final TotemicNode totemic, final Map<String, String> attributes) {
         return of(totemic.spawn(create(totemic, attributes), GROUP));
     }
 

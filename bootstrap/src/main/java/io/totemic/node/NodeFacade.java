@@ -16,6 +16,7 @@ import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ApplicationSide;
+import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
@@ -187,6 +188,11 @@ public final class NodeFacade implements TotemicNode {
     @Override
     public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
         return application.spawn(behavior, name);
+    }
+
+    @Override
+    public Executor callbacks() {
+        return Callbacks.of(application.system());
     }
 
     @Override

@@ -125,8 +125,8 @@ final class Reasons {
         if (shortage == null) {
             return "the ring is changing";
         }
-        final String begin = "; to continue without it, call Replicas.begin(\"" + group + "\") on one node"
-                + stray.map(path -> ". " + ofStray(path)).orElse("");
+        final String begin = "; to continue without it, run totemic data recover or call Replicas.begin(\"" + group
+                + "\") on one node" + stray.map(path -> ". " + ofStray(path)).orElse("");
         if (shortage.missingDisks() > 0) {
             return "the state is durable, and needs durable replicas on more than half of the nodes: "
                     + shortage.missingDisks() + " more"

@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.inspection.Content;
 import io.totemic.protocol.group.GroupMember;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -23,7 +24,7 @@ import org.pcollections.TreePMap;
  * of the wrapped commands and states.
  */
 final class RepeatableMachine<S, C, R>
-        implements StateMachine<
+        implements InspectableMachine<
                 RepeatableMachine.Remembered<S, R>, RepeatableMachine.Numbered<C>, RepeatableMachine.Result<R>> {
 
     /**
@@ -90,6 +91,11 @@ final class RepeatableMachine<S, C, R>
     public Remembered<S, R> retain(
             final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
         return new Remembered<>(machine.retain(state.state(), stayed, place), state.answered());
+    }
+
+    @Override
+    public Content contentOf(final Remembered<S, R> state) {
+        return InspectableMachine.contentOf(machine, state.state());
     }
 
     static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> commands) {

@@ -295,6 +295,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onNode(final Replicas.Command command) {
         if (command instanceof Replicas.Begin begin) {
             begin.isNeeded().complete(core.onBegin(effects));
+        } else if (command instanceof Replicas.Export export) {
+            onRead(answer -> Backups.answer(export, answer, group.name(), core.version(), settings.states()));
         } else if (command instanceof Replicas.Depart depart) {
             awaitingDeparture.add(depart.gone());
             timers.startSingleTimer(new HandOverDue<>(false), HAND_OVER_REPORTED_AFTER);
@@ -404,6 +406,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private void publish() {
+        final S shown = clients.state();
+        resources
+                .registration()
+                .show(settings.isDurable() || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
         audience.publish(new Observation<>(
                 view(),
                 core.shortage() != null && core.shortage().isLost(),

@@ -230,6 +230,8 @@ final class StartingReplica<S, C, R> {
             depart.gone().complete(Done.getInstance());
         } else if (command instanceof Replicas.Begin begin) {
             begin.isNeeded().complete(false);
+        } else if (command instanceof Replicas.Export export) {
+            export.records().completeExceptionally(new IllegalStateException("it is not a member of its group"));
         }
     }
 

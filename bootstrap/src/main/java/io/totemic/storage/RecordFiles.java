@@ -100,7 +100,7 @@ public final class RecordFiles {
     }
 
     /** A name that people recognise. The checksum tells titles apart that differ only in case or in other signs. */
-    static String nameOf(final String title) {
+    public static String nameOf(final String title) {
         final String readable = title.replaceAll("^\\W|[^\\w.-]", "_");
         return readable.substring(0, Math.min(readable.length(), READABLE_CHARACTERS)) + "-"
                 + HexFormat.of().toHexDigits(RecordFormat.checksum(title.getBytes(StandardCharsets.UTF_8))) + ".state";

@@ -56,7 +56,12 @@ public final class StateDirectory implements AutoCloseable {
                 own.node(),
                 !own.stateFiles().isEmpty(),
                 blocking,
-                () -> System.currentTimeMillis() - FIRST_DAY_MS);
+                StateDirectory::timeOfDayMs);
+    }
+
+    /** The ring sequence at which a new node would start now. */
+    public static long timeOfDayMs() {
+        return System.currentTimeMillis() - FIRST_DAY_MS;
     }
 
     /**

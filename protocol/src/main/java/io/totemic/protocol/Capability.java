@@ -53,7 +53,10 @@ public enum Capability {
     CANONICAL_KEYS(11),
 
     /** Replicas erase their state when one of them says so. */
-    DESTRUCTION(12);
+    DESTRUCTION(12),
+
+    /** A write to a map can keep the lifetime of the entry that it replaces. */
+    KEPT_LIFETIMES(15);
 
     private final int number;
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
@@ -97,6 +98,30 @@ public final class TableState {
         return queue.wishes().subList(0, queue.holders()).stream()
                 .map(wish -> wish.owner().replica().node())
                 .toList();
+    }
+
+    /** The nodes of the owners that wait for this lock, in the order of their requests. */
+    public List<NodeId> waiters(final String key) {
+        final LockQueue queue = queue(key);
+        return queue.wishes().stream()
+                .skip(queue.holders())
+                .map(wish -> wish.owner().replica().node())
+                .toList();
+    }
+
+    /** The token of those that hold this lock. */
+    public Token token(final String key) {
+        return queue(key).token();
+    }
+
+    /** Whether this lock is held in shared mode. */
+    public boolean isShared(final String key) {
+        return requests(key) > 0 && queue(key).wishes().get(0).isShared();
+    }
+
+    /** The keys of the locks in use, from this one on. */
+    public Stream<String> keysFrom(final String first) {
+        return queues.tailMap(first).entrySet().stream().map(Map.Entry::getKey);
     }
 
     /** Number of owners that hold this lock or wait for it. */

@@ -7,7 +7,7 @@ package io.totemic.map.core;
 /**
  * A change of one entry.
  *
- * @param value only for {@link Action#PUT}, otherwise null
+ * @param value null unless the action writes one
  * @param ticks number of full ticks for which the entry lives at least; {@link #FOR_EVER} if time does not remove it
  * @param isOwned whether the entry ends with the replica that writes it
  */
@@ -25,6 +25,8 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
         /** Gives the entry, if there is one, a new lifetime. Its value and version remain. */
         TOUCH,
         /** Changes nothing: only the condition counts. */
-        CHECK
+        CHECK,
+        /** Writes the value. An entry that exists keeps its lifetime. */
+        PUT_KEEPING_LIFETIME
     }
 }

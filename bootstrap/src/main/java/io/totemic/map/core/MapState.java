@@ -150,6 +150,13 @@ public final class MapState {
         final GroupMember owner = change.isOwned() ? writer : null;
         return switch (change.action()) {
             case PUT -> replace(change.key(), before, new Stored(change.value(), version, endsAtTick, owner));
+            case PUT_KEEPING_LIFETIME ->
+                replace(
+                        change.key(),
+                        before,
+                        before == null
+                                ? new Stored(change.value(), version, endsAtTick, owner)
+                                : new Stored(change.value(), version, before.endsAtTick(), before.owner()));
             case REMOVE -> replace(change.key(), before, null);
             case TOUCH ->
                 before == null
@@ -191,6 +198,25 @@ public final class MapState {
 
     private static boolean isTimed(final Stored stored) {
         return stored.endsAtTick() != Stored.NEVER;
+    }
+
+    /** The change for replicas that cannot keep a lifetime: with the time that the entry has left, rounded up. */
+    public Change withExplicitLifetime(final Change change) {
+        if (change.action() != Change.Action.PUT_KEEPING_LIFETIME) {
+            return change;
+        }
+        final Stored before = entries.get(change.key());
+        long ticks = change.ticks();
+        if (before != null) {
+            ticks = isTimed(before) ? Math.max(1, before.endsAtTick() - tick - 1) : Change.FOR_EVER;
+        }
+        return new Change(
+                change.key(),
+                change.condition(),
+                Change.Action.PUT,
+                change.value(),
+                ticks,
+                before == null ? change.isOwned() : before.owner() != null);
     }
 
     /** Counts a tick, and removes the entries that end with it. */

@@ -10,7 +10,9 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -181,5 +183,22 @@ final class MapStateTest {
             write(ONE, put("b", "1", Condition.ANY));
         }
         assertThat(map.changedSince(before)).isEqualTo(Optional.empty());
+    }
+
+    @Test
+    void shouldKeepALifetimeWithAndWithoutTheCapability() {
+        final Version version = new Version(1, 1);
+        final MapState before =
+                MapState.of(new TreeMap<>(Map.of(bytes("a"), new Stored(bytes("1"), version, 9, ONE))), 4);
+        final Change keeping =
+                new Change(bytes("a"), Condition.ANY, Change.Action.PUT_KEEPING_LIFETIME, bytes("2"), 100, false);
+
+        assertThat(before.write(new MapCommand.Write(List.of(keeping), 1_000), TWO, version)
+                        .state()
+                        .entries())
+                .containsValue(new Stored(bytes("2"), version, 9, ONE));
+        assertThat(before.withExplicitLifetime(keeping))
+                .isEqualTo(new Change(bytes("a"), Condition.ANY, Change.Action.PUT, bytes("2"), 4, true));
+        assertThat(MapState.EMPTY.withExplicitLifetime(keeping).ticks()).isEqualTo(100);
     }
 }

@@ -16,6 +16,7 @@ import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Held;
+import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.members.Members;
@@ -92,6 +93,16 @@ enum PublicService {
         Use open(final Totemic node, final List<Runnable> closing) {
             final ReplicatedMap<String, Long> map = map(node, "updated", closing);
             return code -> map.update(freshName(), before -> {
+                code.run();
+                return 1L;
+            });
+        }
+    },
+    MAP_UPDATE_KEEPING_TTL {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final ReplicatedMap<String, Long> map = map(node, "expiring", closing);
+            return code -> map.updateKeepingTtl(freshName(), Lifetime.EPHEMERAL, before -> {
                 code.run();
                 return 1L;
             });

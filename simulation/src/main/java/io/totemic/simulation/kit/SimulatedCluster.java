@@ -393,6 +393,18 @@ public final class SimulatedCluster {
         return actors;
     }
 
+    /**
+     * Creates a service on each node that is up, and on every node that starts later. It may open maps, locks and
+     * elections, but must not block: get its results with {@link #await}.
+     */
+    public <T> ServicePerNode<T> openOnEach(final Function<TotemicNode, T> create) {
+        final ServicePerNode<T> services = new ServicePerNode<>(this);
+        final Consumer<NodeId> open = node -> services.opened(node, create.apply(run.totemic(node)));
+        onStarted.add(open);
+        up().forEach(open);
+        return services;
+    }
+
     /** Creates a probe that receives messages of this type from actors. */
     public <T> Probe<T> probe(final Class<T> type) {
         final Probe<T> probe = new Probe<>(this);

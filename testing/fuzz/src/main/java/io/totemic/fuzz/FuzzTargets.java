@@ -14,6 +14,7 @@ import io.totemic.map.MapTargets;
 import io.totemic.membership.RingIdFileTarget;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.quorum.core.TallyTarget;
+import io.totemic.replicated.BackupTarget;
 import io.totemic.replicated.core.ReplicaTarget;
 import io.totemic.totem.core.BarrierTarget;
 import io.totemic.totem.core.PacketTarget;
@@ -70,6 +71,7 @@ public final class FuzzTargets {
         targets.put("state-file", StateFileTarget::new);
         targets.put("trace", TraceTarget::new);
         targets.put("recorder", RecordingTarget::new);
+        targets.put("backup", BackupTarget::new);
         targets.put("scenario", ScenarioTarget::new);
         return targets;
     }

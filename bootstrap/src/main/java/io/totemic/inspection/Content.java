@@ -1,0 +1,45 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.inspection;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** An immutable state as operators see it. Its streams are lazy, and ordered by position or key. */
+@InternalApi
+public sealed interface Content {
+
+    /** Only the application knows what it means. */
+    record Opaque() implements Content {}
+
+    /** A map. {@code from} gives the entries at or after a position. */
+    record Entries(int size, long bytes, Function<String, Stream<MapEntry>> from) implements Content {}
+
+    /** Locks that are in use. {@code from} gives those at or after a key. */
+    record LockQueues(int size, Function<String, Stream<QueuedLock>> from) implements Content {}
+
+    /**
+     * An entry. Key and value call the codecs of the application, which may throw.
+     *
+     * @param position the encoded key, with one character for each byte
+     * @param owner the node of an ephemeral entry
+     */
+    record MapEntry(
+            String position,
+            Supplier<?> key,
+            Supplier<?> value,
+            int valueBytes,
+            String revision,
+            Optional<Long> ttlSeconds,
+            Optional<NodeId> owner) {}
+
+    /** A lock, with the node of each request. */
+    record QueuedLock(String key, boolean isShared, String token, List<NodeId> holders, List<NodeId> waiters) {}
+}

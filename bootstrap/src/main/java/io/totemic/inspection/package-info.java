@@ -1,0 +1,2 @@
+/** What operators see of replicated state. Internal. */
+package io.totemic.inspection;

@@ -1,0 +1,23 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.inspection.Content;
+
+/** A state machine that can show its states to operators. */
+@InternalApi
+public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
+
+    /** Called by any thread. */
+    Content contentOf(S state);
+
+    /** The same for any machine. */
+    static <S, C, R> Content contentOf(final StateMachine<S, C, R> machine, final S state) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable
+                ? inspectable.contentOf(state)
+                : new Content.Opaque();
+    }
+}

@@ -1,0 +1,203 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.junit;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.NodeProbe;
+import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
+import io.totemic.embedded.EmbeddedNode;
+import io.totemic.node.InstrumentedStart;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+import org.apache.pekko.Done;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Real nodes in this JVM, for tests of blocking code. As a field with {@code @RegisterExtension}, it gives each test a
+ * new cluster on 127.0.0.1, 127.0.0.2 and so on, with short timeouts. Safe from any thread.
+ */
+public final class LocalCluster implements BeforeEachCallback, AfterEachCallback {
+
+    private static final int NODES_MAX = 16;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Config DEFAULTS = ConfigFactory.parseString(
+            "totemic { last-will = off, replicas.hand-over = 2 s, cluster.totemic.timeouts = short }");
+
+    private final int size;
+    private final Config config;
+    private final Map<Integer, EmbeddedNode> running = new ConcurrentHashMap<>();
+    private volatile BiPredicate<NodeId, NodeId> areConnected = (one, other) -> true;
+    private Path directory;
+    private int port;
+
+    private LocalCluster(final int size, final Config config) {
+        this.size = size;
+        this.config = config;
+    }
+
+    /** A cluster of 1 to 16 nodes, with ids from 1. */
+    public static LocalCluster ofNodes(final int size) {
+        if (size < 1 || size > NODES_MAX) {
+            throw new IllegalArgumentException("size is " + size + ", must be 1.." + NODES_MAX);
+        }
+        return new LocalCluster(size, DEFAULTS);
+    }
+
+    /** A copy with further settings, which have the keys of {@code reference.conf}. */
+    public LocalCluster withConfig(final Config further) {
+        return new LocalCluster(size, further.withFallback(config));
+    }
+
+    @Override
+    public synchronized void beforeEach(final ExtensionContext context) throws IOException {
+        directory = Files.createTempDirectory("totemic-test-");
+        try (DatagramSocket free = new DatagramSocket(0)) {
+            port = free.getLocalPort();
+        }
+        IntStream.rangeClosed(1, size).forEach(this::start);
+        awaitReady();
+    }
+
+    @Override
+    public synchronized void afterEach(final ExtensionContext context) {
+        heal();
+        // Together, so that the last ones wait only once for a hand-over.
+        running.values().forEach(node -> node.totemic().system().terminate());
+        List.copyOf(running.keySet()).forEach(this::stop);
+        if (directory != null) {
+            IoUtil.delete(directory.toFile(), true);
+            directory = null;
+        }
+    }
+
+    /** The node with this id, which must be running. */
+    public EmbeddedNode node(final int id) {
+        final EmbeddedNode node = running.get(id);
+        if (node == null) {
+            throw new IllegalStateException("node " + id + " is not running; these are: " + running.keySet());
+        }
+        return node;
+    }
+
+    /** The running nodes, by their ids. */
+    public List<EmbeddedNode> nodes() {
+        return List.copyOf(new TreeMap<>(running).values());
+    }
+
+    /** The state directory of this node. */
+    public synchronized Path stateDirectory(final int id) {
+        if (directory == null) {
+            throw new IllegalStateException("the cluster runs only during a test, and needs @RegisterExtension");
+        }
+        return directory.resolve(checked(id).toString());
+    }
+
+    /** Starts a stopped node on its state directory. Open its maps and elections again. */
+    public synchronized EmbeddedNode start(final int id) {
+        final NodeId self = checked(id);
+        if (running.containsKey(id)) {
+            throw new IllegalStateException("node " + id + " is running");
+        }
+        running.put(
+                id,
+                EmbeddedNode.builder("test")
+                        .peers(IntStream.rangeClosed(1, size)
+                                .mapToObj(LocalCluster::addressOf)
+                                .toArray(String[]::new))
+                        .self(addressOf(id))
+                        .port(port)
+                        .unencrypted()
+                        .stateDirectory(stateDirectory(id))
+                        .config(config)
+                        .startedBy(totemic -> startCuttable(totemic, self))
+                        .start());
+        return node(id);
+    }
+
+    private CompletionStage<Done> startCuttable(final Totemic totemic, final NodeId self) {
+        return CompletableFuture.completedFuture(totemic.system().settings().config())
+                .thenApply(TotemicSettings::of)
+                .thenCompose(settings -> InstrumentedStart.start(
+                        totemic,
+                        settings,
+                        links -> new PartitionedLinks(
+                                links, sender -> sender.equals(self) || areConnected.test(self, sender)),
+                        NodeProbe.NONE));
+    }
+
+    private static String addressOf(final int id) {
+        return "127.0.0." + id;
+    }
+
+    private NodeId checked(final int id) {
+        if (id < 1 || id > size) {
+            throw new IllegalArgumentException("node is " + id + ", must be 1.." + size);
+        }
+        return NodeId.of(id);
+    }
+
+    /** Lets this node leave. To the others it looks like a failed host if it was isolated before. */
+    public synchronized LocalCluster stop(final int id) {
+        node(id).close();
+        running.remove(id);
+        return this;
+    }
+
+    /** Cuts these nodes off from the others, but not from each other. Replaces an earlier partition. */
+    public LocalCluster isolate(final int... ids) {
+        final List<NodeId> part = Arrays.stream(ids).mapToObj(this::checked).toList();
+        areConnected = (one, other) -> part.contains(one) == part.contains(other);
+        return this;
+    }
+
+    /** Splits the network into these parts. A node in none of them is alone. Replaces an earlier partition. */
+    public LocalCluster partition(final NodeSet... parts) {
+        final List<NodeSet> all = List.of(parts);
+        areConnected = (one, other) -> all.stream().anyMatch(part -> part.contains(one) && part.contains(other));
+        return this;
+    }
+
+    /** Ends the partition. */
+    public LocalCluster heal() {
+        areConnected = (one, other) -> true;
+        return this;
+    }
+
+    /** Waits until all running nodes are ready. Fails the test after a minute. */
+    public LocalCluster awaitReady() {
+        final long endNs = System.nanoTime() + TIMEOUT.toNanos();
+        while (!nodes().stream().allMatch(EmbeddedNode::isReady)) {
+            if (System.nanoTime() - endNs > 0 || Thread.currentThread().isInterrupted()) {
+                throw new AssertionError("not all nodes are ready: "
+                        + nodes().stream()
+                                .map(node -> node.totemic().replicas().status())
+                                .toList());
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+        return this;
+    }
+}
