@@ -7,6 +7,7 @@ package io.totemic.daemon;
 import io.totemic.daemon.demo.DemoCommand;
 import io.totemic.daemon.demo.DemoNodeCommand;
 import io.totemic.daemon.notify.NotifydCommand;
+import io.totemic.daemon.state.DataCommand;
 import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
 import java.io.PrintWriter;
@@ -41,6 +42,7 @@ public final class Daemon implements Runnable {
             "node",
             "status",
             "state",
+            "data",
             "keygen",
             "rekey",
             "supervise",
@@ -74,6 +76,7 @@ public final class Daemon implements Runnable {
             case "node" -> new NodeCommand();
             case "status" -> new StatusCommand();
             case "state" -> new StateCommand();
+            case "data" -> new DataCommand();
             case "keygen" -> new KeygenCommand();
             case "rekey" -> new RekeyCommand();
             case "supervise" -> new SuperviseCommand();

@@ -26,6 +26,7 @@ class DaemonTest {
                         "node",
                         "status",
                         "state",
+                        "data",
                         "keygen",
                         "rekey",
                         "supervise",

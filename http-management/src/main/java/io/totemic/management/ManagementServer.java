@@ -10,6 +10,7 @@ import io.totemic.ClusterView;
 import io.totemic.Keys;
 import io.totemic.Quorum;
 import io.totemic.Replicas;
+import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.access.TlsEngines;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
@@ -132,6 +134,24 @@ public final class ManagementServer {
         this.settings = Objects.requireNonNull(settings, "settings");
         this.node = node;
         this.cluster = cluster;
+    }
+
+    /**
+     * Starts a server for a node that has been started, and waits until it listens. It ends with the actor system.
+     * Throws what {@link #start} fails with.
+     */
+    public static ManagementServer serve(final Totemic node, final ManagementSettings settings) {
+        Objects.requireNonNull(node.self());
+        final ManagementServer server = new ManagementServer(
+                node.system(), node, node.startedWith().toCompletableFuture().join(), KeyMap.NONE, settings);
+        try {
+            server.start().toCompletableFuture().join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+        CoordinatedShutdown.get(node.system())
+                .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "totemic-http", server::stop);
+        return server;
     }
 
     /**

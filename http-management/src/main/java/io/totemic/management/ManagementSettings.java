@@ -5,8 +5,10 @@
 package io.totemic.management;
 
 import io.totemic.management.access.AccessSettings;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Where the HTTP server listens, and how long it waits for the node. Immutable.
@@ -48,6 +50,11 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
     /** These settings with HTTPS, or with the permission to change something. */
     public ManagementSettings withAccess(final AccessSettings wanted) {
         return new ManagementSettings(host, port, viewTimeout, wanted);
+    }
+
+    /** These settings with a token, whose holders may read entries, take backups and make changes. */
+    public ManagementSettings withTokenFile(final Path file) {
+        return withAccess(new AccessSettings(access.https(), Optional.of(file), true));
     }
 
     /** Loopback address, port 7626, and a timeout of two seconds. */

@@ -11,6 +11,7 @@ import io.totemic.management.metrics.NodeMetrics;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -37,10 +38,11 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 () -> get(() -> optionalHeaderValueByName(
                         "Accept",
                         accepted -> completeWithFuture(question.ask(
-                                node::snapshot, snapshot -> answer(metrics(snapshot), accepted.orElse("")))))));
+                                node::snapshot,
+                                snapshot -> answer(metrics(node, cluster, snapshot), accepted.orElse("")))))));
     }
 
-    private List<MetricSnapshot> metrics(final NodeSnapshot snapshot) {
+    static List<MetricSnapshot> metrics(final NodeParts node, final String cluster, final NodeSnapshot snapshot) {
         return NodeMetrics.of(new MetricSources(
                 cluster,
                 snapshot.view(),
@@ -54,6 +56,9 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {
+        if (getClass().getResource("/io/micrometer/prometheusmetrics/PrometheusMeterRegistry.class") == null) {
+            return JsonAnswers.error(StatusCodes.NOT_FOUND, "this route needs micrometer-registry-prometheus");
+        }
         final MetricsText.Page page = text().write(metrics, accepted);
         return HttpResponse.create().withEntity(ContentTypes.parse(page.contentType()), page.bytes());
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
@@ -77,6 +78,14 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/keys", new KeyRoutes(question, node.keys()).routes());
         add("/cluster/drops", new DropRoutes(question).routes());
         add("/cluster/capabilities", new CapabilityRoutes(question).routes());
+        final StateRoutes state = new StateRoutes(
+                node.replicas(), question, guard, system.dispatchers().lookup(DispatcherSelector.blocking()));
+        add("/cluster/replicas", state.replicas());
+        add("/cluster/locks", state.locks());
+        add("/cluster/leaders", state.leaders());
+        add("/cluster/entries", state.entries());
+        add("/cluster/backup", state.backup());
+        add("/cluster/recovery", state.recovery());
         add("/metrics", shared.of(metrics.routes()));
         add("/openapi.json", page);
         add("/", page);

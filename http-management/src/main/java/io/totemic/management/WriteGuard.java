@@ -34,8 +34,13 @@ final class WriteGuard extends AllDirectives {
         if (!isWritable) {
             return RequestBodies.refuse(JsonAnswers.error(StatusCodes.FORBIDDEN, "this node is read-only over HTTP"));
         }
+        return confidential(change);
+    }
+
+    /** For a route that shows the data of the application; also on a node that is read-only. */
+    Route confidential(final Function<String, Route> route) {
         return hasCredentials
-                ? admit(change)
+                ? admit(route)
                 : RequestBodies.refuse(JsonAnswers.error(
                         StatusCodes.FORBIDDEN, "this node has neither a token nor an authority for clients"));
     }
@@ -51,9 +56,10 @@ final class WriteGuard extends AllDirectives {
     }
 
     private static HttpResponse refusal(final HttpRequest request) {
+        final String what = request.method().isSafe() ? "reading data" : "a change";
         return Credentials.isPrivate(request)
-                ? JsonAnswers.error(StatusCodes.UNAUTHORIZED, "a change needs the token or a client certificate")
+                ? JsonAnswers.error(StatusCodes.UNAUTHORIZED, what + " needs the token or a client certificate")
                         .addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"totemic\""))
-                : JsonAnswers.error(StatusCodes.FORBIDDEN, "a change from another host needs HTTPS");
+                : JsonAnswers.error(StatusCodes.FORBIDDEN, what + " from another host needs HTTPS");
     }
 }

@@ -96,6 +96,10 @@ final class OpenApiTest {
         for (final var path : document.get("paths").properties()) {
             if (!streams.contains(path.getKey()) && path.getValue().has("get")) {
                 final HttpResponse<String> response = get(path.getKey().replace("{node}", "1"));
+                if (path.getValue().get("get").has("security")) {
+                    assertThat(response.statusCode()).as(path.getKey()).isEqualTo(403);
+                    continue;
+                }
                 assertThat(response.statusCode()).as(path.getKey()).isEqualTo(200);
                 assertMatches(path.getKey(), response, path.getValue().at("/get/responses/200/content"));
             }

@@ -20,7 +20,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** The client's side of TLS, with the JDK alone, which is all that {@code totemic status} has. */
-final class TlsSocket {
+public final class TlsSocket {
 
     private TlsSocket() {}
 
@@ -44,7 +44,8 @@ final class TlsSocket {
         }
     }
 
-    private static SSLContext trusting(final Path authorities) throws IOException, GeneralSecurityException {
+    /** A context that trusts the certificates in this PEM file. */
+    public static SSLContext trusting(final Path authorities) throws IOException, GeneralSecurityException {
         final KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         try (InputStream file = Files.newInputStream(authorities)) {

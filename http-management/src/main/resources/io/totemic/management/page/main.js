@@ -8,6 +8,7 @@ import {fetchJson, listen} from "./live.js";
 import {Plots} from "./plots.js";
 import {Ring} from "./ring.js";
 import {Split} from "./split.js";
+import {drawState} from "./state.js";
 import {drawVotes} from "./votes.js";
 import {at, length, sentence} from "./words.js";
 
@@ -80,6 +81,7 @@ listen({
     drawVotes(next);
     drawLinks(next);
     drawGroups(next);
+    drawState();
     if (isOther || hasGap) {
       plots.reset((await fetchJson("cluster/rates"))?.samples ?? []);
     } else {

@@ -74,9 +74,9 @@ final class RoutesTest {
                 && ring.get(1, "/cluster/ring").get("members").size() == 3) {
             Thread.sleep(50);
         }
-        assertThat(routes.callAll(url(1), "").values()).isSubsetOf(200, 204, 503);
+        assertAnswersOrIsUnavailable(1);
         ring.kill(3);
-        assertThat(routes.callAll(url(2), "").values()).isSubsetOf(200, 204, 503);
+        assertAnswersOrIsUnavailable(2);
         ring.awaitRing();
         assertAllSucceed("");
         assertProblem(404, "GET", "/cluster/members/3", "");
@@ -93,10 +93,25 @@ final class RoutesTest {
             final boolean hasMap = hasMap(node);
             assertThat(routes.callAll(url(node), ending))
                     .hasSizeGreaterThan(20)
-                    .allSatisfy((call, status) -> assertThat(status)
-                            .as("%s at node %d", call, node)
-                            .isEqualTo(call.contains("cmap") && !hasMap ? 503 : call.startsWith("GET") ? 200 : 204));
+                    .allSatisfy((call, status) ->
+                            assertThat(status).as("%s at node %d", call, node).isEqualTo(expectedStatus(call, hasMap)));
         }
+    }
+
+    /** A daemon has no replicated state, and the calls name none. */
+    private static int expectedStatus(final String call, final boolean hasMap) {
+        if (call.contains("entries") || call.contains("recovery")) {
+            return 400;
+        }
+        if (call.contains("backup")) {
+            return 404;
+        }
+        return call.contains("cmap") && !hasMap ? 503 : call.startsWith("GET") ? 200 : 204;
+    }
+
+    private void assertAnswersOrIsUnavailable(final int node) throws Exception {
+        routes.callAll(url(node), "")
+                .forEach((call, status) -> assertThat(status).as(call).isIn(expectedStatus(call, true), 503));
     }
 
     @Test

@@ -1,0 +1,198 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.totemic.daemon.ExitStatus;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Backup;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows, backs up, restores and recovers the replicated state of an application. */
+@Command(
+        name = "data",
+        mixinStandardHelpOptions = true,
+        scope = CommandLine.ScopeType.INHERIT,
+        description = "Show maps, locks and leaders; back up, restore or recover replicated state.",
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {"0:done", "1:failed or refused", "2:an option is wrong"})
+public final class DataCommand {
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec specification;
+
+    @Command(name = "list", description = "List maps, lock tables and state machines, with size and status.")
+    int list(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
+        return print(node, printer, "replicas", "", "group kind isDurable size bytes isServing reason");
+    }
+
+    @Command(name = "locks", description = "List the locks in use, with the nodes that hold them and wait.")
+    int locks(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
+        return print(node, printer, "locks", "", "table key mode holders waiters token isCurrent");
+    }
+
+    @Command(name = "leaders", description = "List the leaders of elections and singletons.")
+    int leaders(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
+        return print(node, printer, "leaders", "", "name kind leader candidates token isCurrent");
+    }
+
+    @Command(name = "entries", description = "List the entries of a map.")
+    int entries(
+            @Mixin final NodeClient node,
+            @Mixin final ListPrinter printer,
+            @Parameters(paramLabel = "MAP") final String map) {
+        return print(
+                node,
+                printer,
+                "entries",
+                "&map=" + URLEncoder.encode(map, StandardCharsets.UTF_8),
+                "key revision ttlSeconds isCurrent value");
+    }
+
+    @Command(name = "backup", description = "Write all durable state of a running cluster to a file.")
+    int backup(@Mixin final NodeClient node, @Parameters(paramLabel = "FILE") final Path file) {
+        return run(() -> {
+            node.forEach("replicas", "", page -> page.forEach(this::warnIfLeftOut));
+            describe(download(node, file.toAbsolutePath()));
+        });
+    }
+
+    @Command(name = "verify", description = "Check a backup, and list what it contains.")
+    int verify(@Parameters(paramLabel = "FILE") final Path file) {
+        return run(() -> describe(read(file)));
+    }
+
+    @Command(name = "restore", description = "Put a backup into the state directory of a node of a new cluster.")
+    int restore(
+            @Parameters(index = "0", paramLabel = "FILE") final Path file,
+            @Parameters(index = "1", paramLabel = "DIRECTORY") final Path directory,
+            @Option(names = "--node-id", paramLabel = "N", description = "Only for this node.") final Long nodeId) {
+        return run(() -> {
+            final Backup backup = read(file);
+            Restoration.restore(
+                    backup,
+                    directory.toAbsolutePath().normalize(),
+                    Optional.ofNullable(nodeId).map(NodeId::of));
+            describe(backup);
+            out().println("Restored into " + directory + ". Do the same on the other nodes, then start all.");
+        });
+    }
+
+    @Command(
+            name = "recover",
+            description = "Let a state that refuses calls continue with what the present nodes have.")
+    int recover(
+            @Mixin final NodeClient node,
+            @Parameters(paramLabel = "GROUP", description = "As list shows it.") final String group,
+            @Option(
+                            names = "--accept-data-loss",
+                            required = true,
+                            description = "Writes that only absent nodes have are lost.")
+                    final boolean isAccepted) {
+        return run(() -> {
+            if (!isAccepted) {
+                throw new IOException("recovery needs --accept-data-loss");
+            }
+            node.send("POST", "recovery?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8))
+                    .close();
+            out().println("The recovery of " + group + " has begun; totemic data list shows when it serves.");
+        });
+    }
+
+    private void warnIfLeftOut(final JsonNode replica) {
+        if (!replica.path("isDurable").asBoolean(true)
+                && Set.of("map", "machine").contains(replica.path("kind").asText())) {
+            specification
+                    .commandLine()
+                    .getErr()
+                    .println("Left out, since it is not durable: "
+                            + replica.path("group").asText());
+        }
+    }
+
+    /** An earlier backup under this name is replaced only by one that is complete and on disk. */
+    private static Backup download(final NodeClient node, final Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(file + " is not a regular file");
+        }
+        final Path partial = Files.createTempFile(file.getParent(), ".totemic-", ".partial");
+        try (InputStream body = node.send("GET", "backup");
+                FileOutputStream copy = new FileOutputStream(partial.toFile());
+                FileChannel folder = FileChannel.open(file.getParent())) {
+            body.transferTo(copy);
+            copy.getFD().sync();
+            final Backup backup = read(partial);
+            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            folder.force(true);
+            return backup;
+        } finally {
+            Files.deleteIfExists(partial);
+        }
+    }
+
+    private static Backup read(final Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Backup.decode(in);
+        }
+    }
+
+    private void describe(final Backup backup) {
+        out().println("Backup of " + Instant.ofEpochMilli(backup.takenAtMs()));
+        backup.states().forEach(state -> out().println(
+                        "  " + state.label().group() + ": " + state.snapshot().length + " bytes"));
+    }
+
+    private int print(
+            final NodeClient node,
+            final ListPrinter printer,
+            final String list,
+            final String query,
+            final String fields) {
+        return run(() -> node.forEach(list, query, page -> printer.print(page, List.of(fields.split(" ")), out())));
+    }
+
+    private PrintWriter out() {
+        return specification.commandLine().getOut();
+    }
+
+    private int run(final Work work) {
+        try {
+            work.run();
+            return ExitStatus.OK;
+        } catch (final IOException | UncheckedIOException | IllegalArgumentException failure) {
+            specification
+                    .commandLine()
+                    .getErr()
+                    .println("totemic data: "
+                            + (failure instanceof FileSystemException ? failure : failure.getMessage()));
+            return ExitStatus.FAILED;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.management.status.TlsSocket;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.net.ssl.HttpsURLConnection;
+import picocli.CommandLine.Option;
+
+/** The options that name a running node, and the requests to it. */
+final class NodeClient {
+
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
+    private static final int READ_TIMEOUT_MS = 60_000;
+
+    @Option(
+            names = "--node",
+            paramLabel = "HOST:PORT",
+            defaultValue = "127.0.0.1:7626",
+            description = "Where the node serves HTTP, or https://HOST:PORT; by default ${DEFAULT-VALUE}.")
+    private String node;
+
+    @Option(names = "--token-file", paramLabel = "FILE", description = "The token, for entries, backup and recover.")
+    private Path tokenFile;
+
+    @Option(names = "--ca", paramLabel = "FILE", description = "Certificates to trust for HTTPS.")
+    private Path authorities;
+
+    private final ObjectMapper json = new ObjectMapper();
+
+    /** Passes on the items of all pages. {@code query} is empty, or begins with an ampersand. */
+    void forEach(final String list, final String query, final Consumer<List<JsonNode>> onPage) throws IOException {
+        String cursor = "";
+        while (cursor != null) {
+            try (InputStream body = send("GET", list + "?limit=1000&cursor=" + cursor + query)) {
+                final JsonNode page = json.readTree(body);
+                onPage.accept(page.path("items").valueStream().toList());
+                cursor = page.path("next").textValue();
+            }
+        }
+    }
+
+    /** The body of a successful response to a route below {@code /cluster}. */
+    InputStream send(final String method, final String route) throws IOException {
+        final HttpURLConnection connection = prepare(route);
+        connection.setRequestMethod(method);
+        final int status;
+        try {
+            status = connection.getResponseCode();
+        } catch (final IOException | IllegalArgumentException e) {
+            throw new IOException("no node answers at " + node + ": " + e.getMessage(), e);
+        }
+        if (status < HttpURLConnection.HTTP_MULT_CHOICE) {
+            return connection.getInputStream();
+        }
+        try (InputStream problem = connection.getErrorStream()) {
+            final boolean isJson = problem != null
+                    && String.valueOf(connection.getContentType()).contains("json");
+            throw new IOException(node + " answers " + status
+                    + (isJson ? ": " + json.readTree(problem).path("detail").asText() : "")
+                    + (status == HttpURLConnection.HTTP_UNAUTHORIZED ? "; see --token-file" : ""));
+        }
+    }
+
+    private HttpURLConnection prepare(final String route) throws IOException {
+        final String base = (node.matches("https?://.*") ? node : "http://" + node).replaceFirst("/$", "");
+        final HttpURLConnection connection;
+        try {
+            connection = (HttpURLConnection)
+                    URI.create(base + "/cluster/" + route).toURL().openConnection(Proxy.NO_PROXY);
+            if (authorities != null && connection instanceof HttpsURLConnection secure) {
+                secure.setSSLSocketFactory(TlsSocket.trusting(authorities).getSocketFactory());
+            }
+        } catch (final IllegalArgumentException e) {
+            throw new IOException("--node is " + node + ", must be HOST:PORT", e);
+        } catch (final GeneralSecurityException e) {
+            throw new IOException(authorities + " cannot be read: " + e.getMessage(), e);
+        }
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
+        connection.setReadTimeout(READ_TIMEOUT_MS);
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestProperty("Accept", "*/*");
+        if (tokenFile != null) {
+            authorize(connection);
+        }
+        return connection;
+    }
+
+    private void authorize(final HttpURLConnection connection) throws IOException {
+        if (!(connection instanceof HttpsURLConnection)
+                && !InetAddress.getByName(connection.getURL().getHost()).isLoopbackAddress()) {
+            throw new IOException("the token is not sent in the clear: use a loopback address, or https://HOST:PORT");
+        }
+        final String token =
+                Files.readString(tokenFile, StandardCharsets.ISO_8859_1).strip();
+        if (!token.matches("\\p{Graph}+")) {
+            throw new IOException(tokenFile + " does not contain a token");
+        }
+        connection.setRequestProperty("Authorization", "Bearer " + token);
+    }
+}

@@ -1,0 +1,174 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.lock.LockTable;
+import io.totemic.management.ManagementServer;
+import io.totemic.management.ManagementSettings;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.map.Write;
+import io.totemic.replicated.Place;
+import io.totemic.simulation.junit.LocalCluster;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+@Tag("full")
+@Timeout(180)
+final class DataCommandTest {
+
+    @RegisterExtension
+    final LocalCluster cluster = LocalCluster.ofNodes(3);
+
+    @TempDir
+    Path directory;
+
+    private String node;
+    private String withToken;
+
+    private void serve() throws IOException {
+        final Path token = Files.writeString(Files.createTempFile(directory, "token", ""), "0123456789abcdef\n");
+        final int port;
+        try (ServerSocket free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        ManagementServer.serve(
+                cluster.node(1).totemic(),
+                ManagementSettings.at("127.0.0.1", port).withTokenFile(token));
+        node = " --node 127.0.0.1:" + port;
+        withToken = node + " --token-file " + token;
+    }
+
+    static String run(final int status, final String arguments) {
+        final StringWriter text = new StringWriter();
+        final int actual = new CommandLine(new DataCommand())
+                .setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text))
+                .execute(arguments.split(" "));
+        assertThat(actual).as(text.toString()).isEqualTo(status);
+        return text.toString().replaceAll(" +", " ");
+    }
+
+    private ReplicatedMap<String, Integer> orders(final int id) {
+        return cluster.node(id).map("orders", String.class, Integer.class);
+    }
+
+    private List<ReplicatedMap<String, String>> openAll() {
+        IntStream.rangeClosed(1, 3).forEach(this::orders);
+        return cluster.nodes().stream()
+                .map(each -> ReplicatedMap.open(each.totemic(), "cache", MapSettings.of(String.class, String.class)))
+                .toList();
+    }
+
+    private void awaitOutput(final String command, final String text) throws InterruptedException {
+        while (!run(0, command + node).contains(text)) {
+            Thread.sleep(50);
+        }
+    }
+
+    @Test
+    void shouldShowStateAndRecoverIt() throws Exception {
+        serve();
+        openAll().get(0).asMap().put("a\u001b", "b");
+        orders(1)
+                .write(IntStream.range(0, 2_500)
+                        .mapToObj(i -> Write.put("k" + i, i))
+                        .toList())
+                .toCompletableFuture()
+                .join();
+        cluster.node(2).election("billing");
+        cluster.node(1)
+                .locks()
+                .acquire("report", LockTable.Mode.SHARED, null)
+                .toCompletableFuture()
+                .join();
+        cluster.node(3).locks().acquire("report", LockTable.Mode.EXCLUSIVE, null);
+        awaitOutput("locks", "report shared 1 3 ");
+        cluster.node(1).election("billing");
+        awaitOutput("leaders", "billing election 2 1 ");
+        assertThat(run(0, "list" + node)).contains("totemic.map/orders map yes 2500 ");
+        assertThat(run(0, "entries orders --json" + withToken).lines())
+                .hasSize(2_500)
+                .doesNotHaveDuplicates();
+        assertThat(run(0, "entries cache" + withToken)).contains("a? ");
+        final String recover = "recover totemic.map/cache --accept-data-loss";
+        for (final String guarded : List.of("entries orders", "backup " + directory.resolve("a"), recover)) {
+            assertThat(run(1, guarded + node)).contains("401");
+        }
+        assertThat(run(1, recover + withToken)).contains("not waiting");
+
+        cluster.isolate(1);
+        assertThat(run(1, "backup " + directory.resolve("a") + withToken)).contains("orders cannot be read");
+        assertThat(directory.resolve("a")).doesNotExist();
+        cluster.stop(1).stop(2).stop(3).heal();
+        IntStream.rangeClosed(1, 3).forEach(cluster::start);
+        serve();
+        final ReplicatedMap<String, String> lost = openAll().get(0);
+        awaitOutput("list", "the state is lost");
+        run(0, recover + withToken);
+        assertThat(lost.asMap()).isEmpty();
+    }
+
+    @Test
+    void shouldRestoreEveryConfirmedWriteIntoANewCluster() throws Exception {
+        serve();
+        openAll();
+        final AtomicInteger confirmed = new AtomicInteger();
+        final AtomicBoolean isLoaded = new AtomicBoolean(true);
+        final CompletableFuture<Void> load = CompletableFuture.runAsync(() -> {
+            while (isLoaded.get()) {
+                orders(2).asMap().put("k" + confirmed.get(), 1);
+                confirmed.incrementAndGet();
+            }
+        });
+        while (confirmed.get() < 100) {
+            Thread.sleep(10);
+        }
+        final int before = confirmed.get();
+        final Path file = directory.resolve("backup");
+        assertThat(run(0, "backup " + file + withToken)).contains("not durable: totemic.map/cache");
+        isLoaded.set(false);
+        load.join();
+        final Place last = orders(2).put("after", 1).toCompletableFuture().join();
+
+        final String restore = "restore " + file + " ";
+        assertThat(run(1, restore + cluster.stateDirectory(1))).contains("is running");
+        cluster.stop(1).stop(2).stop(3);
+        assertThat(run(1, restore + cluster.stateDirectory(1))).contains("set-aside");
+        assertThat(new CommandLine(new StateCommand())
+                        .execute("set-aside", cluster.stateDirectory(2).toString()))
+                .isZero();
+        IoUtil.delete(cluster.stateDirectory(1).toFile(), false);
+        IoUtil.delete(cluster.stateDirectory(3).toFile(), false);
+        run(0, restore + cluster.stateDirectory(2));
+        run(0, restore + cluster.stateDirectory(3));
+        IntStream.rangeClosed(1, 3).forEach(cluster::start);
+        openAll();
+
+        assertThat(Map.copyOf(orders(1).asMap()).keySet())
+                .containsAll(IntStream.range(0, before).mapToObj(i -> "k" + i).toList())
+                .doesNotContain("after");
+        assertThat(orders(1).put("new", 1).toCompletableFuture().join()).isGreaterThan(last);
+    }
+}

@@ -1,0 +1,229 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import io.totemic.Replicas;
+import io.totemic.Replicas.Inspection;
+import io.totemic.inspection.Content;
+import io.totemic.management.Paging.PageView;
+import io.totemic.protocol.NodeId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The replicas, locks, leaders and entries that one node has at one moment. Needs no quorum. */
+final class StateLists {
+
+    private static final int TEXT_MAX_CHARACTERS = 4096;
+
+    /** Sorts before all that can follow in the name of a group. */
+    private static final String SEPARATOR = "\0";
+
+    /** What a group is for. The first prefix that fits counts. */
+    private enum Kind {
+        MAP("totemic.map/"),
+        ELECTION("totemic.locks/totemic.leader/"),
+        LOCKS("totemic.locks/"),
+        SINGLETON("totemic.lock/singleton/"),
+        LOCK("totemic.lock/"),
+        MACHINE("");
+
+        private final String prefix;
+
+        Kind(final String prefix) {
+            this.prefix = prefix;
+        }
+
+        String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    record ReplicaView(
+            String group,
+            String kind,
+            String name,
+            Boolean isDurable,
+            Integer size,
+            Long bytes,
+            boolean isServing,
+            String reason) {}
+
+    record LockView(
+            String table,
+            String key,
+            String mode,
+            List<Long> holders,
+            List<Long> waiters,
+            String token,
+            boolean isCurrent) {}
+
+    record LeaderView(String name, String kind, Long leader, List<Long> candidates, String token, boolean isCurrent) {}
+
+    record EntryView(
+            String key,
+            String value,
+            int valueBytes,
+            String revision,
+            Long ttlSeconds,
+            Long owner,
+            boolean isCurrent) {}
+
+    private record TableLock(Inspection table, Content.QueuedLock lock) {
+        String position() {
+            return groupOf(table) + SEPARATOR + lock.key();
+        }
+
+        LockView view() {
+            return new LockView(
+                    nameOf(table),
+                    lock.key(),
+                    lock.isShared() ? "shared" : "exclusive",
+                    idsOf(lock.holders()),
+                    idsOf(lock.waiters()),
+                    lock.token(),
+                    isServing(table));
+        }
+    }
+
+    private final List<Inspection> all;
+
+    StateLists(final Replicas replicas) {
+        all = replicas.inspect();
+    }
+
+    PageView<ReplicaView> replicas(final Paging paging) {
+        return paging.page(from -> from(from, Kind.values()), StateLists::groupOf, StateLists::replicaView);
+    }
+
+    PageView<LockView> locks(final Paging paging) {
+        return paging.page(this::locksFrom, TableLock::position, TableLock::view);
+    }
+
+    PageView<LeaderView> leaders(final Paging paging) {
+        return paging.page(
+                from -> from(from, Kind.ELECTION, Kind.SINGLETON), StateLists::groupOf, StateLists::leaderView);
+    }
+
+    /** Empty if no such map is open. Calls the codecs of the application. */
+    Optional<PageView<EntryView>> entries(final String name, final Paging paging) {
+        return find(Kind.MAP.prefix + name)
+                .or(() -> find(name))
+                .flatMap(map -> map.content() instanceof Content.Entries entries
+                        ? Optional.of(
+                                paging.page(entries.from(), Content.MapEntry::position, entry -> entryView(map, entry)))
+                        : Optional.empty());
+    }
+
+    Optional<Inspection> find(final String group) {
+        return all.stream().filter(replica -> groupOf(replica).equals(group)).findFirst();
+    }
+
+    private Stream<Inspection> from(final String group, final Kind... kinds) {
+        return all.stream()
+                .filter(replica ->
+                        groupOf(replica).compareTo(group) >= 0 && List.of(kinds).contains(kindOf(replica)));
+    }
+
+    private Stream<TableLock> locksFrom(final String position) {
+        final String[] start = position.split(SEPARATOR, 2);
+        return from(start[0], Kind.LOCKS, Kind.LOCK).flatMap(table -> locksOf(
+                        table, start.length > 1 && groupOf(table).equals(start[0]) ? start[1] : "")
+                .map(lock -> new TableLock(table, lock)));
+    }
+
+    private static Stream<Content.QueuedLock> locksOf(final Inspection table, final String from) {
+        return table.content() instanceof Content.LockQueues queues
+                ? queues.from().apply(from)
+                : Stream.empty();
+    }
+
+    private static ReplicaView replicaView(final Inspection replica) {
+        Integer size = null;
+        Long bytes = null;
+        if (replica.content() instanceof Content.Entries entries) {
+            size = entries.size();
+            bytes = entries.bytes();
+        } else if (replica.content() instanceof Content.LockQueues queues) {
+            size = queues.size();
+        }
+        return new ReplicaView(
+                groupOf(replica),
+                kindOf(replica).label(),
+                nameOf(replica),
+                replica.isDurable().orElse(null),
+                size,
+                bytes,
+                isServing(replica),
+                replica.status().reason());
+    }
+
+    private static LeaderView leaderView(final Inspection election) {
+        final Optional<Content.QueuedLock> held =
+                locksOf(election, "").filter(lock -> !lock.holders().isEmpty()).findFirst();
+        return new LeaderView(
+                nameOf(election),
+                kindOf(election).label(),
+                held.map(lock -> lock.holders().get(0).unsigned()).orElse(null),
+                held.map(lock -> idsOf(lock.waiters())).orElse(List.of()),
+                held.map(Content.QueuedLock::token).orElse(null),
+                isServing(election));
+    }
+
+    private static EntryView entryView(final Inspection map, final Content.MapEntry entry) {
+        return new EntryView(
+                textOf(entry.key()),
+                textOf(entry.value()),
+                entry.valueBytes(),
+                entry.revision(),
+                entry.ttlSeconds().orElse(null),
+                entry.owner().map(NodeId::unsigned).orElse(null),
+                isServing(map));
+    }
+
+    private static String textOf(final Supplier<?> decoder) {
+        try {
+            final String text = render(decoder.get());
+            return text.length() > TEXT_MAX_CHARACTERS ? text.substring(0, TEXT_MAX_CHARACTERS) + "..." : text;
+        } catch (final RuntimeException e) {
+            return "(unreadable: " + e + ")";
+        }
+    }
+
+    private static String render(final Object value) {
+        try {
+            return value instanceof String text ? text : JsonAnswers.text(value);
+        } catch (final IllegalStateException notJson) {
+            return String.valueOf(value);
+        }
+    }
+
+    /** A new state that waits for other nodes counts as serving for readiness, but has a reason. */
+    private static boolean isServing(final Inspection replica) {
+        return replica.status().isServing() && replica.status().reason().isEmpty();
+    }
+
+    private static String groupOf(final Inspection replica) {
+        return replica.status().group();
+    }
+
+    private static Kind kindOf(final Inspection replica) {
+        return Arrays.stream(Kind.values())
+                .filter(kind -> groupOf(replica).startsWith(kind.prefix))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String nameOf(final Inspection replica) {
+        return groupOf(replica).substring(kindOf(replica).prefix.length());
+    }
+
+    private static List<Long> idsOf(final List<NodeId> nodes) {
+        return nodes.stream().map(NodeId::unsigned).toList();
+    }
+}

@@ -1,0 +1,175 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import io.totemic.Replicas;
+import io.totemic.replicated.Backup;
+import io.totemic.replicated.Backups;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.AllDirectives;
+import org.apache.pekko.http.javadsl.server.PathMatchers;
+import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The routes by which operators see, back up and recover replicated state. */
+final class StateRoutes extends AllDirectives {
+
+    private static final Logger LOG = LoggerFactory.getLogger("totemic.REPLICA");
+
+    /** Below the 20 s after which Pekko gives up a request. */
+    private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(15);
+
+    private static final int CHUNK_BYTES = 64 * 1024;
+
+    private final Replicas replicas;
+    private final ViewQuestion question;
+    private final WriteGuard guard;
+    private final Executor blocking;
+
+    /** A backup is a copy of all state in memory, so only one is encoded at a time. */
+    private final AtomicBoolean isBackingUp = new AtomicBoolean();
+
+    StateRoutes(final Replicas replicas, final ViewQuestion question, final WriteGuard guard, final Executor blocking) {
+        this.replicas = replicas;
+        this.question = question;
+        this.guard = guard;
+        this.blocking = blocking;
+    }
+
+    Route replicas() {
+        return list("replicas", StateLists::replicas);
+    }
+
+    Route locks() {
+        return list("locks", StateLists::locks);
+    }
+
+    Route leaders() {
+        return list("leaders", StateLists::leaders);
+    }
+
+    Route entries() {
+        return at(
+                "entries",
+                get(() -> guard.confidential(
+                        sender -> required("map", map -> paged(paging -> answer(() -> entriesOf(map, paging)))))));
+    }
+
+    Route backup() {
+        return at("backup", get(() -> guard.confidential(sender -> answer(() -> takeBackup(sender)))));
+    }
+
+    Route recovery() {
+        return at(
+                "recovery",
+                post(() -> guard.own(
+                        sender -> RequestBodies.read(body -> required("group", group -> recover(group, sender))))));
+    }
+
+    private Route at(final String name, final Route route) {
+        return path(PathMatchers.segment("cluster").slash(name), () -> route);
+    }
+
+    private Route required(final String name, final Function<String, Route> next) {
+        return parameterOptional(name, value -> value.map(next)
+                .orElseGet(() ->
+                        complete(JsonAnswers.error(StatusCodes.BAD_REQUEST, "the parameter " + name + " is missing"))));
+    }
+
+    private Route list(final String name, final BiFunction<StateLists, Paging, Paging.PageView<?>> page) {
+        return at(
+                name,
+                get(() -> paged(paging ->
+                        complete(JsonAnswers.of(StatusCodes.OK, page.apply(new StateLists(replicas), paging))))));
+    }
+
+    private Route paged(final Function<Paging, Route> page) {
+        return parameterMap(parameters -> {
+            try {
+                return page.apply(Paging.of(parameters));
+            } catch (final IllegalArgumentException wrong) {
+                return complete(JsonAnswers.error(StatusCodes.BAD_REQUEST, wrong.getMessage()));
+            }
+        });
+    }
+
+    private Route answer(final Supplier<HttpResponse> work) {
+        return completeWithFuture(CompletableFuture.supplyAsync(work, blocking));
+    }
+
+    private HttpResponse entriesOf(final String map, final Paging paging) {
+        return new StateLists(replicas)
+                .entries(map, paging)
+                .map(page -> JsonAnswers.of(StatusCodes.OK, page))
+                .orElseGet(() -> JsonAnswers.error(StatusCodes.NOT_FOUND, "no map " + map + " is open on this node"));
+    }
+
+    private HttpResponse takeBackup(final String sender) {
+        if (isBackingUp.getAndSet(true)) {
+            return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, "another backup is being taken");
+        }
+        try {
+            final Backup backup = Backups.take(replicas, BACKUP_TIMEOUT);
+            if (backup.states().isEmpty()) {
+                return JsonAnswers.error(StatusCodes.NOT_FOUND, "no durable state is open on this node");
+            }
+            LOG.info(
+                    "A backup of {} states was taken over HTTP by {}",
+                    backup.states().size(),
+                    sender);
+            return HttpResponse.create()
+                    .withEntity(HttpEntities.createChunked(
+                            ContentTypes.APPLICATION_OCTET_STREAM,
+                            Source.from(backup.encode()).mapConcat(StateRoutes::chunksOf)));
+        } catch (final IOException e) {
+            return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, e.getMessage());
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, "the node is stopping");
+        } finally {
+            isBackingUp.set(false);
+        }
+    }
+
+    private static List<ByteString> chunksOf(final byte[] part) {
+        return IntStream.iterate(0, offset -> offset < part.length, offset -> offset + CHUNK_BYTES)
+                .mapToObj(
+                        offset -> ByteString.fromArrayUnsafe(part, offset, Math.min(CHUNK_BYTES, part.length - offset)))
+                .toList();
+    }
+
+    private Route recover(final String group, final String sender) {
+        if (new StateLists(replicas).find(group).isEmpty()) {
+            return complete(JsonAnswers.error(
+                    StatusCodes.NOT_FOUND,
+                    "this node has no replica of group " + group + "; that of a map is totemic.map/NAME"));
+        }
+        LOG.warn("{}: forced recovery was requested over HTTP by {}", group, sender);
+        return completeWithFuture(question.ask(
+                () -> replicas.forceRecovery(group),
+                wasNeeded -> wasNeeded
+                        ? HttpResponse.create().withStatus(StatusCodes.NO_CONTENT)
+                        : JsonAnswers.error(
+                                StatusCodes.CONFLICT,
+                                group + " is not waiting for recovery: "
+                                        + replicas.reasonOf(group).orElse("it serves"))));
+    }
+}
