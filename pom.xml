@@ -46,6 +46,7 @@
     <module>integrations/corosync-ipc</module>
     <module>http-management</module>
     <module>simulation</module>
+    <module>integrations/spring-boot-starter</module>
     <module>testing/simulation-tools</module>
     <module>daemon</module>
     <module>testing/simulation-commands</module>
@@ -56,6 +57,7 @@
     <module>examples</module>
     <module>examples/spring</module>
     <module>testing/fuzz</module>
+    <module>packaging/bom</module>
     <module>packaging/relocations</module>
   </modules>
 
@@ -97,6 +99,7 @@
     <prometheus-metrics.version>1.4.3</prometheus-metrics.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <shedlock.version>6.10.0</shedlock.version>
     <axe-core.version>4.10.1</axe-core.version>
     <selenium.version>4.46.0</selenium.version>
     <dnsjava.version>3.6.3</dnsjava.version>
@@ -139,6 +142,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-pekko-coordination</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-commands</artifactId><version>${project.version}</version></dependency>
@@ -357,8 +361,8 @@
               <skipAttach>true</skipAttach>
               <!-- of all modules, whether they are published or not -->
               <skipNotDeployed>false</skipNotDeployed>
-              <!-- but without this example, so that no scanner takes Spring for a part of Totemic -->
-              <excludeArtifactId>totemic-examples-spring</excludeArtifactId>
+              <!-- but without these two, so that no scanner takes Spring for a part of Totemic -->
+              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot-starter</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

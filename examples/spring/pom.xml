@@ -10,7 +10,7 @@
   </parent>
   <artifactId>totemic-examples-spring</artifactId>
   <name>Totemic example for Spring Boot</name>
-  <description>A Spring Boot service with a node of Totemic. A module of its own, so that no other has Spring.</description>
+  <description>A Spring Boot service with a node of Totemic. </description>
 
   <!-- Those of Spring Boot, which are newer than the ones that the parent manages. -->
   <properties>
@@ -27,9 +27,13 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot-starter</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
+    <!-- for the samples of the manual -->
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId><version>${shedlock.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework.integration</groupId><artifactId>spring-integration-core</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -25,12 +25,12 @@ public class ShopApplication {
 
     @Bean
     ReplicatedMap<String, String> settings(final Totemic totemic) {
-        // Less patient than a client of HTTP.
+        // Shorter than the timeout of an HTTP client.
         return ReplicatedMap.open(
                 totemic,
                 "settings",
                 MapSettings.of(String.class, String.class)
-                        .withPatience(Duration.ofSeconds(5))
+                        .withTimeout(Duration.ofSeconds(5))
                         .durable());
     }
 

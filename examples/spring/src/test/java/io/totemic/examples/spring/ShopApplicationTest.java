@@ -7,6 +7,7 @@ package io.totemic.examples.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Totemic;
+import io.totemic.lock.FencedLock;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.integration.support.locks.LockRegistry;
 
 /** Three real applications with their web servers, on loopback. */
 final class ShopApplicationTest {
@@ -71,6 +73,8 @@ final class ShopApplicationTest {
                 "an order is shipped",
                 () -> call(3, "POST", "/orders/17/shipment").statusCode() == 200);
 
+        assertThat(running.get(1).getBean(LockRegistry.class).obtain("a")).isInstanceOf(FencedLock.class);
+
         final int leader = leaders().get(0);
         final Totemic closed = running.get(leader).getBean(Totemic.class);
         running.remove(leader).close();
@@ -95,9 +99,10 @@ final class ShopApplicationTest {
                         "--server.port=0",
                         "--logging.level.root=WARN",
                         "--totemic.node-id=" + node,
-                        "--totemic.replicas.hand-over=1s",
-                        "--totemic.cluster.system.state_dir=" + directory.resolve("node-" + node),
-                        "--totemic.cluster.totem.interface.mcastport=" + ringPort));
+                        "--totemic.http.address=127.0.0.1:0",
+                        "--totemic.settings.replicas.hand-over=1s",
+                        "--totemic.state-directory=" + directory.resolve("node-" + node),
+                        "--totemic.udp-port=" + ringPort));
     }
 
     private void awaitReadyWithOneLeader() {

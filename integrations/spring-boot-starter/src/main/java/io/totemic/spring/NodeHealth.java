@@ -1,0 +1,24 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import io.totemic.Totemic;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The health of a node, for Spring Boot 3 and 4, whose classes for it differ. Never waits. */
+record NodeHealth(String status, Map<String, ?> details) {
+
+    static NodeHealth of(final Totemic totemic) {
+        final Map<String, String> waiting = new TreeMap<>();
+        totemic.replicas().status().stream()
+                .filter(replica -> !replica.isServing())
+                .forEach(replica -> waiting.put(replica.group(), replica.reason()));
+        final String whileRunning = waiting.isEmpty() ? "UP" : "OUT_OF_SERVICE";
+        return new NodeHealth(
+                totemic.replicas().users().hasEnded() ? "DOWN" : whileRunning,
+                Map.of("node", totemic.self().unsigned(), "waiting", waiting));
+    }
+}

@@ -1,0 +1,106 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.totemic.Totemic;
+import io.totemic.embedded.EmbeddedNode;
+import io.totemic.protocol.NodeId;
+import java.net.DatagramSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.integration.support.locks.LockRegistry;
+
+@Timeout(60)
+final class TotemicAutoConfigurationTest {
+
+    private static ConfigurableApplicationContext start(final String properties) {
+        return new SpringApplicationBuilder(TotemicAutoConfiguration.class)
+                .properties("spring.main.banner-mode=off")
+                .run(Arrays.stream(properties.split(" "))
+                        .map(each -> "--totemic." + each)
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void shouldOfferItsBeansAndEndWithTheContext() throws Exception {
+        final HealthIndicator health;
+        try (ConfigurableApplicationContext context = start("alone=true")) {
+            final LockRegistry registry = context.getBean(LockRegistry.class);
+            assertThat(registry.executeLocked(
+                            "a",
+                            () -> context.getBean(EmbeddedNode.class).lock("a").isHeldByCurrentThread()))
+                    .isTrue();
+            assertThatThrownBy(() -> registry.obtain(new Object())).hasMessageContaining("must be a String");
+            assertThat(context.getBean(LockProvider.class)
+                            .lock(new LockConfiguration(Instant.now(), "a", Duration.ofHours(1), Duration.ZERO)))
+                    .isPresent();
+            health = context.getBean(HealthIndicator.class);
+            assertThat(health.health().getStatus().getCode()).isEqualTo("UP");
+            final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+            context.getBean(MeterBinder.class).bindTo(meters);
+            while (meters.find("totemic.ring.state").tag("state", "operational").gauge() == null) {
+                Thread.sleep(10);
+            }
+            assertThat(meters.get("totemic.ring.state")
+                            .tag("state", "operational")
+                            .gauge()
+                            .value())
+                    .isEqualTo(1);
+        }
+        assertThat(health.health().getStatus().getCode()).isEqualTo("DOWN");
+    }
+
+    @Test
+    void shouldTakeANodelist(@TempDir final Path directory) throws Exception {
+        final int port;
+        try (DatagramSocket free = new DatagramSocket(0)) {
+            port = free.getLocalPort();
+        }
+        try (ConfigurableApplicationContext context =
+                start("node-id=7 unencrypted=true cluster.nodelist.node[0].nodeid=7"
+                        + " cluster.nodelist.node[0].ring0_addr=127.0.0.1 udp-port=" + port + " state-directory="
+                        + directory)) {
+            assertThat(context.getBean(Totemic.class).self()).isEqualTo(NodeId.of(7));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "name=a,totemic.alone=true",
+        "peers=127.0.0.1,totemic.key-file",
+        "peers=127.0.0.1 key=a unencrypted=true,exactly one",
+        "peers=127.0.0.1 unencrypted=true node-id=2,must be 1..1",
+        "alone=true pears=a,totemic.pears",
+        "alone=true settings.replica.a=1,totemic.settings.replica.a",
+        "alone=true http.token-file=a,totemic.http.address"
+    })
+    void shouldNameTheWrongProperty(final String properties, final String message) {
+        assertThatThrownBy(() -> start(properties)).rootCause().hasMessageContaining(message);
+    }
+
+    @Test
+    void shouldStartNothingIfDisabled() {
+        try (ConfigurableApplicationContext context = start("enabled=false")) {
+            assertThat(context.getBeansOfType(EmbeddedNode.class)).isEmpty();
+        }
+    }
+}

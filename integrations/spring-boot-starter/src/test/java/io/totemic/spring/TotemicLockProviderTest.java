@@ -1,0 +1,93 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.LockLostException;
+import io.totemic.simulation.junit.LocalCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("full")
+@Timeout(120)
+final class TotemicLockProviderTest {
+
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @RegisterExtension
+    final LocalCluster cluster = LocalCluster.ofNodes(3);
+
+    private List<TotemicLockProvider> providers;
+
+    private Optional<SimpleLock> lock(
+            final int node, final String name, final Duration atMost, final Duration atLeast) {
+        return providers.get(node - 1).lock(new LockConfiguration(Instant.now(), name, atMost, atLeast));
+    }
+
+    private Optional<SimpleLock> lock(final int node, final String name) {
+        return lock(node, name, HOUR, Duration.ZERO);
+    }
+
+    private void awaitFree(final String name) throws InterruptedException {
+        while (lock(2, name).isEmpty()) {
+            Thread.sleep(20);
+        }
+    }
+
+    @Test
+    void shouldKeepTheContractOfShedLockThroughAPartition() throws Exception {
+        providers = cluster.nodes().stream()
+                .map(node -> new TotemicLockProvider(node.totemic()))
+                .toList();
+        lock(1, "job").orElseThrow().unlock();
+        final SimpleLock running = lock(3, "job").orElseThrow();
+        assertThat(lock(3, "job")).as("not reentrant").isEmpty();
+
+        final Duration second = Duration.ofSeconds(1);
+        final long beganNs = System.nanoTime();
+        assertThat(lock(1, "extended", second, Duration.ZERO).orElseThrow().extend(HOUR, Duration.ZERO))
+                .isPresent();
+        final SimpleLock overdue = lock(1, "overdue", second, Duration.ZERO).orElseThrow();
+        lock(1, "short", HOUR, second).orElseThrow().unlock();
+        awaitFree("short");
+        assertThat(System.nanoTime() - beganNs).isGreaterThan(second.toNanos());
+        awaitFree("overdue");
+        overdue.unlock();
+        assertThat(lock(1, "overdue")).as("its successor keeps it").isEmpty();
+        assertThat(lock(2, "extended")).isEmpty();
+
+        Thread.currentThread().interrupt();
+        lock(1, "interrupted").ifPresent(SimpleLock::unlock);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(lock(1, "later")).isPresent();
+        awaitFree("interrupted");
+
+        final FencedLock plain = cluster.node(3).lock("plain");
+        plain.lock();
+        cluster.isolate(3);
+        assertThat(cluster.node(1).lock("plain").tryLock(1, TimeUnit.MINUTES)).isTrue();
+        cluster.node(1).lock("plain").unlock();
+        assertThatThrownBy(plain::unlock).isInstanceOf(LockLostException.class);
+        assertThat(lock(1, "job")).as("the job may still run on node 3").isEmpty();
+        cluster.heal();
+        running.unlock();
+        awaitFree("job");
+
+        providers.forEach(TotemicLockProvider::close);
+        assertThat(lock(1, "closed")).isEmpty();
+    }
+}
