@@ -33,10 +33,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first configuration in docs/guide.md, taken literally from that page. */
+/** The first configuration in docs/pekko.md, taken literally from that page. */
 final class GuideConfigurationTest {
 
-    private static final Path GUIDE = Path.of("..", "docs", "guide.md");
+    private static final Path GUIDE = Path.of("..", "docs", "pekko.md");
     private static final String INDENT = "    ";
     private static final Duration FAIL_OVER = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofSeconds(5);

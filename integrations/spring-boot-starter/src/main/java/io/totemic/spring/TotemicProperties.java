@@ -19,8 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param self Which of the peers this node is. Needed unless exactly one has an address of this host.
  * @param nodeId Id of this node, from 1; instead of self.
  * @param dns Nodes from DNS, instead of peers.
- * @param keyFile File with the key of the cluster: 128 to 4096 random bytes, readable only by its owner.
  * @param key The key itself, 128 to 4096 random characters.
+ * @param keyFile File with the key of the cluster: 128 to 4096 random bytes, readable only by its owner.
  * @param unencrypted Whether to run without a key. Whoever can send to a node then controls the cluster.
  * @param udpPort UDP port of all nodes; 5405 by default.
  * @param stateDirectory Where the node stores its state; by default below totemic-state in the working directory.
