@@ -188,17 +188,24 @@ public final class RingTally {
             } else {
                 rosters.onMessage(said.sender(), message, out);
             }
+            // After each one, since members receive the same messages in different batches.
+            publishChange(out);
         }
         if (isSynchronised) {
-            followRoster();
             reportDevice(out);
+            out.add(new QuorumEffect.Reach(ringId, decided().verdict()));
+        }
+    }
+
+    private void publishChange(final Effects<QuorumEffect> out) {
+        if (isSynchronised) {
+            followRoster();
             track(out);
             final QuorumStatus now = decided();
             if (!isSuspended && !isInDoubt(now) && !now.equals(status)) {
                 status = now;
                 out.add(new QuorumEffect.Publish(status));
             }
-            out.add(new QuorumEffect.Reach(ringId, now.verdict()));
         }
     }
 

@@ -75,6 +75,10 @@ public final class SimulatedQuorumDevice {
         }
         final Duration now = cluster.now();
         clients.values().removeIf(client -> client.heardAt().plus(SILENCE).compareTo(now) < 0);
+        if (isCasting && !clients.containsKey(node)) {
+            // Its connection was closed, which ends its vote.
+            return Vote.WITHHOLD;
+        }
         clients.put(node, new Client(ring, isCasting, now));
         if (!clients.values().stream().allMatch(this::isConfirmedByItsMembers)) {
             return Vote.WAIT;

@@ -12,6 +12,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.simulation.NodeView;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,28 +22,40 @@ final class DeviceFaultsTest {
     @ParameterizedTest
     @CsvSource({"2, votes, 1", "4, votes, 1", "3, timeout, 10000"})
     void shouldNeverHaveTwoQuorateParts(final int nodes, final String key, final String value) {
-        Seeds.ofNodes(nodes)
+        check(Seeds.ofNodes(nodes)
                 .totem("quorum.device." + key, value)
-                .count(Integer.getInteger("totemic.deviceSeeds", 4))
-                .check(cluster -> {
-                    final SimulatedQuorumDevice device = SimulatedQuorumDevice.of(cluster);
-                    cluster.start().awaitOneRing();
-                    for (int step = 0; step < 8; step++) {
-                        disturb(cluster, device);
-                        final int longestMs = cluster.random().nextInt(3) == 0 ? 15_000 : 1_500;
-                        final Duration end =
-                                cluster.now().plusMillis(cluster.random().nextInt(longestMs));
-                        while (cluster.now().compareTo(end) < 0) {
-                            expectOneQuoratePart(cluster.runFor(Duration.ofMillis(20)));
-                        }
-                    }
-                    device.heal();
-                    cluster.heal().start().awaitOneRing(Duration.ofSeconds(90)).runFor(Duration.ofSeconds(1));
-                    assertThat(cluster.await(cluster.totemic(1).quorum().status(), Duration.ofSeconds(1))
-                                    .nodes())
-                            .hasSize(nodes)
-                            .allMatch(node -> node.flags().contains(QuorumStatus.Flag.DEVICE_CAST_VOTE));
-                });
+                .count(Integer.getInteger("totemic.deviceSeeds", 4)));
+    }
+
+    @Test
+    void shouldReportTheSameDecisionsHoweverReportsAreBatched() {
+        check(Seeds.ofNodes(4).totem("quorum.device.votes", "1").from(45).count(1));
+    }
+
+    @Test
+    void shouldNotReviveTheVoteOfADaemonThatTheServerHasDropped() {
+        check(Seeds.ofNodes(2).totem("quorum.device.votes", "1").from(336).count(1));
+    }
+
+    private static void check(final Seeds seeds) {
+        seeds.check(cluster -> {
+            final SimulatedQuorumDevice device = SimulatedQuorumDevice.of(cluster);
+            cluster.start().awaitOneRing();
+            for (int step = 0; step < 8; step++) {
+                disturb(cluster, device);
+                final int longestMs = cluster.random().nextInt(3) == 0 ? 15_000 : 1_500;
+                final Duration end = cluster.now().plusMillis(cluster.random().nextInt(longestMs));
+                while (cluster.now().compareTo(end) < 0) {
+                    expectOneQuoratePart(cluster.runFor(Duration.ofMillis(20)));
+                }
+            }
+            device.heal();
+            cluster.heal().start().awaitOneRing(Duration.ofSeconds(90)).runFor(Duration.ofSeconds(1));
+            assertThat(cluster.await(cluster.totemic(1).quorum().status(), Duration.ofSeconds(1))
+                            .nodes())
+                    .hasSize(cluster.all().size())
+                    .allMatch(node -> node.flags().contains(QuorumStatus.Flag.DEVICE_CAST_VOTE));
+        });
     }
 
     private static void disturb(final SimulatedCluster cluster, final SimulatedQuorumDevice device) {
