@@ -15,6 +15,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkStatus;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,9 +97,18 @@ class ReloadedLinksTest {
         assertThat(get(first.reload(cluster(1)))).asString().contains("keeps none of the links");
         assertThat(get(first.reload(cluster(0, 1)))).isInstanceOf(ReloadResult.Made.class);
         awaitLinks(0, 1);
-        assertThat(get(first.reload(cluster(1)))).isInstanceOf(ReloadResult.Made.class);
+        // Refused while a pause of this JVM leaves the link doubtful.
+        while (!(get(first.reload(cluster(1))) instanceof ReloadResult.Made)) {
+            Thread.sleep(100);
+        }
         awaitLinks(1);
-        assertThat(get(first.reload(cluster(1, 7)))).isInstanceOf(ReloadResult.Made.class);
+        try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress("127.22.7.2", port + 7))) {
+            assertThat(get(first.reload(cluster(1, 7)))).isInstanceOf(ReloadResult.Made.class);
+            assertThat(get(first.reload(cluster(7))))
+                    .as("port %d of link 7 is taken", taken.getLocalPort())
+                    .asString()
+                    .contains("only over links that would be removed");
+        }
         awaitLinks(1, 7);
 
         assertThat(get(first.view()).membership().operationalEntered()).isEqualTo(rings);

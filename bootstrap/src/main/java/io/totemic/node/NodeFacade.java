@@ -34,7 +34,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -61,6 +60,7 @@ public final class NodeFacade implements TotemicNode {
     private final Replicas replicas;
     private CompletionStage<Done> leaving;
     private final QuorumFacade quorum;
+    private volatile Supplier<LinkState> links;
     private final Keys keys;
     private final NodeRequests requests;
 
@@ -256,18 +256,19 @@ public final class NodeFacade implements TotemicNode {
     @Override
     @InternalApi
     public CompletionStage<String> refusalOf(final ClusterConfig next) {
-        return quorum.refusalOf(next).thenApply(refusal -> refusal.isEmpty() ? lostPeers(next) : refusal);
+        final Supplier<LinkState> state = links;
+        return state == null
+                ? quorum.refusalOf(next)
+                : quorum.refusalOf(next)
+                        .thenCombine(
+                                settings(),
+                                (refusal, running) ->
+                                        refusal.isEmpty() ? LinkRemoval.refusal(running, next, state.get()) : refusal);
     }
 
-    /** A reload must not split the cluster by removing the only link that works. */
-    private String lostPeers(final ClusterConfig next) {
-        final LinkState links = journal().host().links();
-        final SortedSet<NodeId> lost = links.reachedOver(link -> true);
-        lost.removeAll(links.reachedOver(next.links().numbers()::contains));
-        lost.retainAll(next.nodeList().nodeIds());
-        return lost.isEmpty() || !links.isRedundant()
-                ? ""
-                : "node " + self() + " reaches the nodes " + lost + " only over links that would be removed";
+    /** Has {@link #refusalOf} consider the state of the links. */
+    void watchLinks(final Supplier<LinkState> state) {
+        links = state;
     }
 
     @Override

@@ -271,19 +271,26 @@ public record NodeSettings(
         final Map<NodeId, LinkAddresses> known = LinkPlan.of(links, configured).nodes();
         final LinkAddresses none = new LinkAddresses(List.of());
         // The others may have removed the lowest link.
-        final int link = links.numbers().stream()
+        final Optional<Integer> matching = links.numbers().stream()
                 .filter(each -> nodelist.stream()
                         .anyMatch(entry ->
                                 known.getOrDefault(entry.node(), none).on(each).equals(entry.address())))
-                .findFirst()
-                .orElse(self.link());
+                .findFirst();
+        final int link = matching.orElse(self.link());
+        // Or they have added a lower one, whose addresses are of no use here.
+        final boolean isOfUnknownLink = matching.isEmpty() && link > 0;
         final List<NodeConfig> nodes = nodelist.stream()
                 .map(entry -> new NodeConfig(
                         entry.node(),
                         entry.name(),
-                        known.getOrDefault(entry.node(), none)
-                                .with(link, entry.address())
-                                .byLink(),
+                        isOfUnknownLink
+                                        && !known.getOrDefault(entry.node(), none)
+                                                .on(link)
+                                                .isEmpty()
+                                ? known.get(entry.node()).byLink()
+                                : known.getOrDefault(entry.node(), none)
+                                        .with(link, entry.address())
+                                        .byLink(),
                         link,
                         1))
                 .toList();

@@ -93,6 +93,7 @@ public final class NodeStarter {
         startedAs = new AtomicReference<>(given);
         callbacks = Callbacks.of(system);
         node = new NodeFacade(this::self, protocolActors, terminated, side, replicas);
+        node.watchLinks(journal.host()::links);
         if (!isGiven) {
             // Requests wait for a start that may never come.
             system.getWhenTerminated().whenComplete((done, failure) -> {

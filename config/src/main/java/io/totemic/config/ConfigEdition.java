@@ -26,6 +26,9 @@ import java.util.function.Consumer;
 @InternalApi
 public record ConfigEdition(String file, String text, ClusterConfig config) {
 
+    /** Begins the lines of {@link #sharedText()} that builds without redundant links do not have. */
+    public static final String SHARED_LINKS = "link.";
+
     private static final String LOGGING = "logging";
     private static final String PORT = "totem.interface.mcastport";
     private static final String SECRET = "totem.key";
@@ -121,6 +124,20 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
         final List<LinkConfig> moved = new ArrayList<>(next.all());
         moved.removeAll(next.withPortsOf(config.links()).all());
         final Consumer<ConfigProblem> refusal = problem -> changes.add(new ConfigChange.NeedsRestart(problem));
+        for (final int link : config.links().numbers()) {
+            final List<NodeConfig> nodes = later.config.nodeList().nodes();
+            final List<NodeId> lacking = nodes.stream()
+                    .filter(node -> node.addressOn(link).isEmpty())
+                    .map(NodeConfig::nodeId)
+                    .toList();
+            if (!lacking.isEmpty() && lacking.size() < nodes.size()) {
+                refusal.accept(new ConfigProblem(
+                        later.file,
+                        0,
+                        "nodelist.node.ring" + link + "_addr",
+                        "is not set for the nodes " + lacking + ": set it for all, or for none to remove the link"));
+            }
+        }
         if (later.config.transport().dataDestination() == DataDestination.MULTICAST
                 && later.config.transport().links().all().size()
                         > Math.max(1, config.transport().links().all().size())) {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 
 /** The sections totem.interface, one for each link, and the keys of totem about links. Source: corosync.conf(5). */
 final class InterfaceSections {
+    private static final int SHORT_TIMEOUT_MS = 50;
     private static final String PATH = "totem.interface";
 
     private final Findings findings;
@@ -73,6 +74,10 @@ final class InterfaceSections {
         if (!List.of("passive", "active").contains(totem.text(modeKey()))) {
             notice(totem, modeKey(), "is " + Place.shown(totem.text(modeKey())) + ", which is treated as passive");
         }
+        links.values().stream()
+                .filter(link -> link.isSet("knet_ping_timeout") && link.number("knet_ping_timeout") < SHORT_TIMEOUT_MS)
+                .forEach(link ->
+                        notice(link, "knet_ping_timeout", "is in ms, and so short that a good link may stay down"));
         if (totem.isSet("link_mode") && totem.isSet("rrp_mode")) {
             notice(totem, "rrp_mode", "has no effect: link_mode is set");
         }

@@ -76,7 +76,7 @@ final class KeyTable {
             clear_node_high_bit | string | | no | | With yes, ids derived from addresses have 31 bits.
             link_mode | word | | passive | passive, active, rr | With several links, passive sends over the best one that is up, and active over all. rr is treated as passive.
             rrp_mode | string | | | | Old name of link_mode. none is treated as passive.
-            rrp_problem_count_timeout | u32 | ms | 2000 | 0, 1..4294967295 | A link that fails again before it has been up for this time is flapping, and must work for longer each time before it is trusted. Too small: each flap delays messages. Too large: frames take two links for longer.
+            rrp_problem_count_timeout | u32 | ms | 2000 | 0, 1..4294967295 | A link that fails again before it has been up for this time is flapping, and must work for longer each time before it is trusted. Too small: each flap delays messages. Too large: a repaired link is unused for longer.
             rrp_problem_count_threshold | u32 | | 10 | 0, 1..4294967295 | If this or rrp_token_expired_timeout is set, their product is the default of knet_ping_timeout. Too small or too large: as that key.
             rrp_token_expired_timeout | u32 | ms | 47 | 0, 1..4294967295 | See rrp_problem_count_threshold. Too small: a slow link is down. Too large: a failure is reported late.
             rrp_autorecovery_check_timeout | u32 | ms | | 0, 1..4294967295 | If set, the default of knet_ping_interval. Too small: a link is trusted early. Too large: a repaired link stays down for long.

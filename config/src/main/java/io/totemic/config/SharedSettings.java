@@ -37,6 +37,9 @@ final class SharedSettings {
     static String of(final ClusterConfig config, final String keyName) {
         final SharedSettings settings = new SharedSettings();
         config.nodeList().nodes().forEach(settings::addNode);
+        if (config.links().isRedundant()) {
+            config.links().all().forEach(link -> settings.addLink(link, config.nodeList()));
+        }
         settings.addQuorum(config.quorum());
         final Map<String, Long> effective = config.totem().runtimeKeys();
         OF_THE_RING.forEach(name -> settings.add("totem." + name, effective.get(RuntimeKeys.PREFIX + name)));
@@ -51,6 +54,16 @@ final class SharedSettings {
         add(key + "name", node.name());
         add(key + "ring" + node.link() + "_addr", node.address().toLowerCase(Locale.ROOT));
         add(key + "quorum_votes", node.quorumVotes());
+    }
+
+    private void addLink(final LinkConfig link, final NodeListConfig nodes) {
+        final String key = ConfigEdition.SHARED_LINKS + link.number();
+        add(key + ".mcastport", link.port());
+        nodes.nodes().stream()
+                .filter(node -> node.link() != link.number())
+                .forEach(node -> add(
+                        key + ".node." + node.nodeId(),
+                        node.addressOn(link.number()).toLowerCase(Locale.ROOT)));
     }
 
     private void addQuorum(final QuorumConfig quorum) {

@@ -7,6 +7,7 @@ package io.totemic.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -97,5 +98,28 @@ final class LinksConfigTest {
                 .singleElement()
                 .asString()
                 .contains("multicast allows only one");
+    }
+
+    @Test
+    void shouldRefuseToDropALinkBecauseOneAddressWasForgotten() {
+        assertThat(changes(twoLinks(), twoLinks().replace("ring1_addr: 127.0.1.2", ""))
+                        .get(0))
+                .asString()
+                .contains("ring1_addr is not set for the nodes [2]");
+    }
+
+    @Test
+    void shouldShareFurtherLinksInLinesOfTheirOwn() {
+        final List<String> lines = new ArrayList<>(
+                ConfigEdition.of("c.conf", twoLinks()).sharedText().lines().toList());
+        lines.removeAll(
+                ConfigEdition.of("c.conf", without(1)).sharedText().lines().toList());
+
+        assertThat(lines)
+                .containsExactly(
+                        "link.0.mcastport: 5405",
+                        "link.1.mcastport: 5406",
+                        "link.1.node.1: 127.0.1.1",
+                        "link.1.node.2: 127.0.1.2");
     }
 }

@@ -55,6 +55,9 @@ public enum Capability {
     /** Replicas erase their state when one of them says so. */
     DESTRUCTION(12),
 
+    /** A reload compares the addresses and ports of all links between the nodes. */
+    REDUNDANT_LINKS(13),
+
     /** A write to a map can keep the lifetime of the entry that it replaces. */
     KEPT_LIFETIMES(15);
 

@@ -171,6 +171,10 @@ public final class StatusPicture {
         if (event instanceof NodeEvent.QuorumChanged change) {
             return (change.isQuorate() ? "quorum gained: " : "no quorum: ") + change.reason();
         }
+        if (event instanceof NodeEvent.LinkChanged change) {
+            return "link " + change.link() + " to node " + change.peer()
+                    + (change.isConnected() ? " is up" : " is down");
+        }
         return event instanceof NodeEvent.Quarantined away
                 ? "node " + away.node() + " was lost too often and must stay away for "
                         + Times.length(TimeUnit.NANOSECONDS.toMillis(away.holdNs()))

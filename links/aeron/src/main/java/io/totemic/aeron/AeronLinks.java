@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,7 @@ public final class AeronLinks implements Links {
             return Optional.empty();
         } catch (final UnknownHostException unknown) {
             return Optional.of("cannot resolve " + host);
-        } catch (final IOException refused) {
+        } catch (final IOException | UnsupportedAddressTypeException refused) {
             return Optional.of("cannot listen at " + host + ", UDP port " + port + ": " + refused.getMessage());
         }
     }

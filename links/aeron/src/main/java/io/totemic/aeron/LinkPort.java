@@ -95,7 +95,11 @@ final class LinkPort implements AutoCloseable {
             for (final UdpLink link : links) {
                 link.addresses().awaitFirst(FIRST_LOOKUPS_MS / links.length);
             }
-            links[0].open(System.nanoTime());
+            final InetSocketAddress own = addresses().own();
+            // A port that is taken here means that the node runs already.
+            if (links.length == 1 || (own != null && LinkSocket.isHere(own.getAddress()))) {
+                links[0].open(System.nanoTime());
+            }
             for (final UdpLink link : links) {
                 link.openWhenFree(System.nanoTime());
             }

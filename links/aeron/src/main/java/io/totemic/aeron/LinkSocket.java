@@ -162,7 +162,7 @@ final class LinkSocket implements AutoCloseable {
                 address instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET)) {
             any.bind(new InetSocketAddress(address, 0));
             return true;
-        } catch (final IOException refused) {
+        } catch (final IOException | UnsupportedOperationException refused) {
             return false;
         }
     }

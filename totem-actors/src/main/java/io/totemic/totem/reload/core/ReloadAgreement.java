@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.reload.core;
 
+import io.totemic.config.ConfigEdition;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
@@ -264,7 +265,18 @@ public final class ReloadAgreement {
                     "");
         }
         return new ReloadMessage.Report(
-                reload, refusalOf(reading), reading instanceof Reading.Ready ready ? ready.shared() : "");
+                reload, refusalOf(reading), reading instanceof Reading.Ready ready ? comparable(ready.shared()) : "");
+    }
+
+    /** Without the lines that a member's build would never report. */
+    private String comparable(final String shared) {
+        return configuration.capabilities().has(Capability.REDUNDANT_LINKS)
+                ? shared
+                : String.join(
+                        "\n",
+                        shared.lines()
+                                .filter(line -> !line.startsWith(ConfigEdition.SHARED_LINKS))
+                                .toList());
     }
 
     private static String refusalOf(final Reading reading) {

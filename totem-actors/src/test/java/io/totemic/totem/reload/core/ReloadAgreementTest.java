@@ -424,6 +424,22 @@ class ReloadAgreementTest {
     }
 
     @Test
+    void shouldCompareLinksOnlyIfAllBuildsReportThem() {
+        final Capabilities earlier =
+                Capabilities.NONE.plus(Capability.RELOAD.number()).plus(Capability.ROSTERS.number());
+        for (final Capabilities common : List.of(Capabilities.OWN, earlier)) {
+            form(common, ONE, TWO);
+            node(ONE).want(1);
+            deliver();
+            node(ONE).readShared("link.1.mcastport: 5406\ntotem.token: 1000");
+            node(TWO).readShared("totem.token: 1000");
+            deliver();
+        }
+
+        assertThat(node(ONE).answers).hasExactlyElementsOfTypes(ReloadResult.Refused.class, ReloadResult.Made.class);
+    }
+
+    @Test
     void shouldRefuseWhileAMemberRunsAnOlderBuild() {
         form(Capabilities.NONE, ONE, TWO, THREE);
 
