@@ -103,7 +103,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
     public boolean isReady() {
-        return totemic.replicas().areServing();
+        return !totemic.replicas().users().isLeaving() && totemic.replicas().areServing();
     }
 
     /** The whole API. */
@@ -111,7 +111,10 @@ public final class EmbeddedNode implements AutoCloseable {
         return totemic;
     }
 
-    /** Hands over, leaves the cluster, and waits until the actor system has ended. The exit of the JVM does so too. */
+    /**
+     * Hands over, leaves the cluster, and waits until the actor system has ended. The exit of the JVM does so too.
+     * Holders lose their locks at once, and have {@code totemic.replicas.hand-over}, 20 s, to unlock them.
+     */
     @Override
     public void close() {
         totemic.system().terminate();

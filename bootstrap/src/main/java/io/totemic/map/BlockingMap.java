@@ -114,7 +114,14 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        return new View<>(Written::new);
+        return new View<Map.Entry<K, V>>(Written::new) {
+            @Override
+            public boolean remove(final Object other) {
+                return other instanceof Map.Entry<?, ?> entry
+                        && entry.getKey() != null
+                        && BlockingMap.this.remove(entry.getKey(), entry.getValue());
+            }
+        };
     }
 
     @Override
@@ -123,6 +130,11 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
             @Override
             public boolean contains(final Object key) {
                 return containsKey(key);
+            }
+
+            @Override
+            public boolean remove(final Object key) {
+                return BlockingMap.this.remove(key) != null;
             }
         };
     }
@@ -144,6 +156,28 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
             @Override
             public int size() {
                 return view.size();
+            }
+
+            @Override
+            public boolean remove(final Object value) {
+                return entrySet().stream()
+                        .anyMatch(entry ->
+                                isSame(value, entry.getValue()) && BlockingMap.this.remove(entry.getKey(), value));
+            }
+
+            @Override
+            public boolean removeIf(final Predicate<? super V> test) {
+                return view.removeIf(test);
+            }
+
+            @Override
+            public boolean removeAll(final Collection<?> others) {
+                return removeIf(others::contains);
+            }
+
+            @Override
+            public boolean retainAll(final Collection<?> others) {
+                return removeIf(Predicate.not(others::contains));
             }
         };
     }
@@ -220,6 +254,34 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         @Override
         public int size() {
             return await(map.read()).size();
+        }
+
+        /** An entry that was written since the test is tested again. */
+        @Override
+        public boolean removeIf(final Predicate<? super E> test) {
+            Objects.requireNonNull(test, "test");
+            final Snapshot<K, V> moment = await(map.read());
+            boolean isAnyRemoved = false;
+            for (final Bytes encoded : moment.state().entries().keySet()) {
+                final K key = moment.keyOf(encoded);
+                final var entry = moment.entryAt(encoded).orElseThrow();
+                final Predicate<V> passes = value -> test.test(element.apply(key, value));
+                if (passes.test(entry.value())) {
+                    isAnyRemoved |=
+                            await(map.remove(key, entry.version())) || change(Write.remove(key), passes) != null;
+                }
+            }
+            return isAnyRemoved;
+        }
+
+        @Override
+        public boolean removeAll(final Collection<?> others) {
+            return removeIf(others::contains);
+        }
+
+        @Override
+        public boolean retainAll(final Collection<?> others) {
+            return removeIf(Predicate.not(others::contains));
         }
 
         /** Without a size, which would be that of another moment. */

@@ -121,4 +121,17 @@ final class ConcurrentMapViewTest {
         assertThat(told.take()).isEqualTo("é/3Optional[3]");
         assertThat(ofKey).isEmpty();
     }
+
+    @Test
+    void shouldKeepAnEntryThatIsWrittenDuringASweep() {
+        final Map<String, Integer> map =
+                node.map("swept", String.class, Integer.class).asMap();
+        map.put("a", 1);
+
+        assertThat(map.values().removeIf(value -> value == 1 && map.put("a", 2) != null))
+                .isFalse();
+        assertThat(map.entrySet().removeIf(entry -> entry.getValue() == 2 && map.put("a", 3) != null))
+                .isFalse();
+        assertThat(map).containsEntry("a", 3);
+    }
 }

@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LockLostException;
+import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.replicated.Place;
 import java.net.DatagramSocket;
 import java.nio.charset.StandardCharsets;
@@ -133,5 +135,16 @@ final class EmbeddedNodeTest {
                 .asString(StandardCharsets.UTF_8)
                 .contains("needs the JVM flag --add-opens");
         assertThat(withoutFlag.waitFor()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotBeReadyWhileItWaitsForAHolderToLeave() throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.startAlone();
+                Locks.Held held = (Locks.Held) node.locks().tryLock("a", LockTable.Mode.EXCLUSIVE, null)) {
+            node.totemic().leave();
+            held.whenLost().toCompletableFuture().get(20, TimeUnit.SECONDS);
+
+            assertThat(node.isReady()).isFalse();
+        }
     }
 }

@@ -96,12 +96,16 @@ public final class DataCommand {
             @Option(names = "--node-id", paramLabel = "N", description = "Only for this node.") final Long nodeId) {
         return run(() -> {
             final Backup backup = read(file);
+            if (directory.endsWith("totemic-state")) {
+                throw new IOException("by default a node reads " + directory + "/<node id>: name that. If its state"
+                        + " directory is set to this very folder, write " + directory + "/.");
+            }
             Restoration.restore(
                     backup,
                     directory.toAbsolutePath().normalize(),
                     Optional.ofNullable(nodeId).map(NodeId::of));
             describe(backup);
-            out().println("Restored into " + directory + ". Do the same on the other nodes, then start all.");
+            out().println("Restored into " + directory + ". Restore this file on all nodes, then start them.");
         });
     }
 

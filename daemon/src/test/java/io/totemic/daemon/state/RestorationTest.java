@@ -87,4 +87,13 @@ final class RestorationTest {
         assertThat(DataCommandTest.run(1, "restore " + cut + " " + directory)).contains("truncated");
         assertThat(NodeFolder.list(directory)).containsExactly(cut);
     }
+
+    @Test
+    void shouldRefuseTheParentOfTheDefaultDirectories() {
+        final Path parent = directory.resolve("totemic-state");
+
+        assertThat(DataCommandTest.run(1, "restore " + STORED + " " + parent)).contains("<node id>");
+        assertThat(parent).doesNotExist();
+        DataCommandTest.run(0, "restore " + STORED + " " + parent + "/.");
+    }
 }

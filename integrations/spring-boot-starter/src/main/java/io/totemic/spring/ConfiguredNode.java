@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** Starts a node as the properties say. Errors name properties, not the methods of the builder. */
 final class ConfiguredNode {
@@ -36,6 +37,11 @@ final class ConfiguredNode {
         final Optional<ManagementSettings> server = Optional.ofNullable(http.address())
                 .map(ManagementSettings::parse)
                 .map(plain -> http.tokenFile() == null ? plain : plain.withTokenFile(Path.of(http.tokenFile())));
+        if (properties.alone()
+                && (!properties.peers().isEmpty() || properties.dns().name() != null)) {
+            LoggerFactory.getLogger("totemic.MAIN")
+                    .warn("totemic.alone is set, so the peers are ignored: this instance shares no lock or map");
+        }
         final Config config = configOf(properties);
         final EmbeddedNode node = properties.alone()
                 ? EmbeddedNode.startAlone(config.withoutPath("totemic.cluster"))

@@ -16,7 +16,8 @@ record NodeHealth(String status, Map<String, ?> details) {
         totemic.replicas().status().stream()
                 .filter(replica -> !replica.isServing())
                 .forEach(replica -> waiting.put(replica.group(), replica.reason()));
-        final String whileRunning = waiting.isEmpty() ? "UP" : "OUT_OF_SERVICE";
+        final String whileRunning =
+                waiting.isEmpty() && !totemic.replicas().users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
         return new NodeHealth(
                 totemic.replicas().users().hasEnded() ? "DOWN" : whileRunning,
                 Map.of("node", totemic.self().unsigned(), "waiting", waiting));
