@@ -36,6 +36,7 @@ import io.totemic.totem.link.PassingLinks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
@@ -87,6 +88,9 @@ class RekeyingActorTest {
             public FrameCounts frameCounts() {
                 return new FrameCounts();
             }
+
+            @Override
+            public void onFailover(final Consumer<NodeId> listener) {}
         };
         return new FramePublisher(none, SELF, new EnvelopeCodec(7, 2_000, ring), 11, new RingTime() {
             @Override
