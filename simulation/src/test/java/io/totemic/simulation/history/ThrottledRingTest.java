@@ -28,7 +28,7 @@ final class ThrottledRingTest {
     private static final Duration SOON = Duration.ofSeconds(10);
 
     /** Less than the time for which an idle ring holds its token. */
-    private static final Duration AT_ONCE = Duration.ofMillis(150);
+    private static final Duration AT_ONCE = Duration.ofMillis(50);
 
     /** The longest message that is sent in one piece. */
     private static final byte[] MESSAGE = new byte[1024 * 1024];
@@ -61,7 +61,7 @@ final class ThrottledRingTest {
         cluster.await(cluster.totemic(3).joinBytes("load", listener.ref()), SOON);
         cluster.act(
                 new Action.Degrade(nodes(1, 2), nodes(3), List.of(FrameStream.DATA), LinkConditions.CALM.losing(1000)));
-        sendMuch(cluster, sender);
+        sendMuch(cluster, sender, MESSAGES);
         cluster.runUntil("node 1 holds the ring back", () -> isThrottled(cluster, 1), SOON);
         assertThat(delivered(listener)).isLessThan(ENOUGH_MESSAGES);
 
@@ -80,11 +80,14 @@ final class ThrottledRingTest {
         final List<ActorRef<Object>> sleepers = List.of(join(cluster, 1), join(cluster, 2));
         final Probe<MemberEvent> listener = cluster.probe(MemberEvent.class);
         final ByteGroup sender = cluster.await(cluster.totemic(3).joinBytes("load", listener.ref()), SOON);
-        sendMuch(cluster, sender);
+        // No large message is left waiting, whose transfer alone would take about as long as a held token.
+        sendMuch(cluster, sender, ENOUGH_MESSAGES);
         cluster.runUntil("both hold it back", () -> isThrottled(cluster, 1) && isThrottled(cluster, 2), SOON);
         cluster.runFor(Duration.ofSeconds(1));
         final int before = delivered(listener);
         sender.multicast(SMALL);
+        cluster.runFor(Duration.ofSeconds(1));
+        assertThat(delivered(listener)).isEqualTo(before);
 
         sleepers.forEach(sleeper -> sleeper.tell(0));
         cluster.runUntil("a message goes round", () -> delivered(listener) > before, AT_ONCE);
@@ -99,8 +102,8 @@ final class ThrottledRingTest {
         return sleeper;
     }
 
-    private static void sendMuch(final SimulatedCluster cluster, final ByteGroup sender) {
-        for (int sent = 0; sent < MESSAGES; ) {
+    private static void sendMuch(final SimulatedCluster cluster, final ByteGroup sender, final int messages) {
+        for (int sent = 0; sent < messages; ) {
             cluster.await(sender.whenOpen(), SOON);
             sent += cluster.await(sender.multicast(MESSAGE), SOON) == SendResult.Accepted.INSTANCE ? 1 : 0;
         }
