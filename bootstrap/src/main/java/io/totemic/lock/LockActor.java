@@ -256,7 +256,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
 
     @Override
     public void notifyGranted(final LockEffect.TellGranted effect) {
-        final Place token = new Place(effect.token().life(), effect.token().index());
+        final Place token = effect.token();
         LOCK.info("{}: held by an actor of this node, token {}", name, token);
         owners.get(effect.requestNumber()).tell(new Granted(token));
         holders.onGranted(effect.requestNumber(), owners.get(effect.requestNumber()));

@@ -10,7 +10,6 @@ import io.totemic.inspection.Content;
 import io.totemic.lock.core.LockEffect.Request;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.core.Owner;
-import io.totemic.lock.core.Token;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.InspectableMachine;
@@ -66,7 +65,7 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
         public LockState decode(final byte[] payload) {
             try {
                 final ByteBuffer buffer = ByteBuffer.wrap(payload);
-                final Token token = new Token(buffer.getLong(), buffer.getLong());
+                final Place token = new Place(buffer.getLong(), buffer.getLong());
                 final List<Owner> queue = new ArrayList<>();
                 while (buffer.hasRemaining()) {
                     final GroupMember replica = new GroupMember(new NodeId(buffer.getInt()), buffer.getInt());
@@ -88,19 +87,14 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
     public Applied<LockState, Boolean> apply(
             final LockState state, final Change change, final GroupMember sender, final Place place) {
         final Owner owner = new Owner(sender, change.requestNumber);
-        final LockState next = change.request == Request.ACQUIRE
-                ? state.acquire(owner, tokenOf(place))
-                : state.release(owner, tokenOf(place));
+        final LockState next =
+                change.request == Request.ACQUIRE ? state.acquire(owner, place) : state.release(owner, place);
         return new Applied<>(next, next.isHeldBy(owner));
     }
 
     @Override
     public LockState retain(final LockState state, final SortedSet<GroupMember> stayed, final Place place) {
-        return state.retain(stayed, tokenOf(place));
-    }
-
-    private static Token tokenOf(final Place place) {
-        return new Token(place.life(), place.index());
+        return state.retain(stayed, place);
     }
 
     @Override
@@ -111,7 +105,7 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
         final Content.QueuedLock lock = new Content.QueuedLock(
                 "",
                 false,
-                new Place(state.token().life(), state.token().index()).toSortableString(),
+                state.token().toSortableString(),
                 nodes.subList(0, holders),
                 nodes.subList(holders, nodes.size()));
         return new Content.LockQueues(

@@ -38,7 +38,6 @@ import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableRequests;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Outcome;
-import io.totemic.lock.core.Token;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.VoteQuorum;
@@ -350,7 +349,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         switch (watch.standing()) {
             case IN_FORCE -> {
                 final Effects<TableEffect> compared = new Effects<>();
-                requests.onState(view.state(), LockTableMachine.tokenOf(view.place()), view.self(), compared);
+                requests.onState(view.state(), view.place(), view.self(), compared);
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
                 }
@@ -395,12 +394,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final Kind kind = effect.isShared()
                 ? effect.isPatient() ? Kind.SHARE : Kind.SHARE_IF_FREE
                 : effect.isPatient() ? Kind.TAKE : Kind.TAKE_IF_FREE;
-        ask(new Change(kind, effect.requestNumber(), effect.key(), Token.NONE));
+        ask(new Change(kind, effect.requestNumber(), effect.key(), Place.NONE));
     }
 
     @Override
     public void askRelease(final TableEffect.AskRelease effect) {
-        ask(new Change(Kind.RELEASE, effect.requestNumber(), effect.key(), Token.NONE));
+        ask(new Change(Kind.RELEASE, effect.requestNumber(), effect.key(), Place.NONE));
     }
 
     @Override
@@ -454,9 +453,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private Event eventOf(final String key, final TableEffect.Tell effect) {
         return switch (effect.notice()) {
-            case GRANTED ->
-                new LockTable.Granted(
-                        key, new Place(effect.token().life(), effect.token().index()));
+            case GRANTED -> new LockTable.Granted(key, effect.token());
             case SUSPENDED -> new LockTable.Suspended(key);
             case WANTED_SHARED -> new LockTable.Wanted(key, Mode.SHARED);
             case WANTED_ALONE -> new LockTable.Wanted(key, Mode.EXCLUSIVE);

@@ -12,7 +12,6 @@ import io.totemic.lock.core.TableCodec;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
-import io.totemic.lock.core.Token;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
@@ -62,7 +61,7 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
      * @param key of the lock; empty for {@link Kind#SETTLE}
      * @param until only for {@link Kind#SETTLE}
      */
-    record Change(Kind kind, long requestNumber, String key, Token until) {}
+    record Change(Kind kind, long requestNumber, String key, Place until) {}
 
     static final PayloadCodec<Change> CHANGES = new PayloadCodec<>() {
         @Override
@@ -85,7 +84,7 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
             }
             final Kind kind = Kind.of(buffer.get());
             final long requestNumber = buffer.getLong();
-            final Token until = new Token(buffer.getLong(), buffer.getLong());
+            final Place until = new Place(buffer.getLong(), buffer.getLong());
             final String key = StandardCharsets.UTF_8.decode(buffer).toString();
             return new Change(kind, requestNumber, key, until);
         }
@@ -116,26 +115,22 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
     public Applied<TableState, Outcome> apply(
             final TableState state, final Change change, final GroupMember sender, final Place place) {
         final Owner owner = new Owner(sender, change.requestNumber);
-        final Token now = tokenOf(place);
+
         final Changed changed =
                 switch (change.kind) {
-                    case SHARE -> state.acquire(change.key, owner, true, true, now);
-                    case SHARE_IF_FREE -> state.acquire(change.key, owner, true, false, now);
-                    case TAKE -> state.acquire(change.key, owner, false, true, now);
-                    case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, now);
-                    case RELEASE -> state.release(change.key, owner, now);
-                    case SETTLE -> new Changed(state.settle(change.until, now), Outcome.GONE);
+                    case SHARE -> state.acquire(change.key, owner, true, true, place);
+                    case SHARE_IF_FREE -> state.acquire(change.key, owner, true, false, place);
+                    case TAKE -> state.acquire(change.key, owner, false, true, place);
+                    case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, place);
+                    case RELEASE -> state.release(change.key, owner, place);
+                    case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
                 };
         return new Applied<>(changed.state(), changed.outcome());
     }
 
     @Override
     public TableState retain(final TableState state, final SortedSet<GroupMember> stayed, final Place place) {
-        return state.retain(stayed, tokenOf(place));
-    }
-
-    static Token tokenOf(final Place place) {
-        return new Token(place.life(), place.index());
+        return state.retain(stayed, place);
     }
 
     @Override
@@ -144,12 +139,8 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
     }
 
     private static Content.QueuedLock describe(final TableState state, final String key) {
-        final Token token = state.token(key);
+        final Place token = state.token(key);
         return new Content.QueuedLock(
-                key,
-                state.isShared(key),
-                new Place(token.life(), token.index()).toSortableString(),
-                state.holders(key),
-                state.waiters(key));
+                key, state.isShared(key), token.toSortableString(), state.holders(key), state.waiters(key));
     }
 }

@@ -9,9 +9,7 @@ import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
-import io.totemic.map.core.Version;
 import io.totemic.payload.SerializedPayloads;
-import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,11 +52,7 @@ record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values) {
     }
 
     Entry<V> entry(final Stored stored) {
-        return new Entry<>(decode(values, stored.value()), place(stored.version()));
-    }
-
-    static Place place(final Version version) {
-        return new Place(version.life(), version.index());
+        return new Entry<>(decode(values, stored.value()), stored.version());
     }
 
     EncodedWrites encode(final List<Write<K, V>> writes) {

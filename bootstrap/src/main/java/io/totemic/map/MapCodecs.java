@@ -13,9 +13,9 @@ import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
-import io.totemic.map.core.Version;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -69,8 +69,6 @@ final class MapCodecs {
     private static final List<Condition.Kind> CONDITIONS =
             List.of(Condition.Kind.ANY, Condition.Kind.ABSENT, Condition.Kind.PRESENT, Condition.Kind.VERSION);
 
-    private static final Version NO_VERSION = new Version(0, 0);
-
     static final PayloadCodec<MapCommand> COMMANDS = codec(MapCodecs::encodeCommand, MapCodecs::decodeCommand);
     static final PayloadCodec<MapResult> RESULTS = codec(MapCodecs::encodeResult, MapCodecs::decodeResult);
     static final PayloadCodec<MapState> STATES = codec(MapCodecs::encodeState, MapCodecs::decodeState);
@@ -120,10 +118,10 @@ final class MapCodecs {
                 .putLong(write.limitBytes())
                 .putInt(write.changes().size());
         for (final Change change : write.changes()) {
-            final Version version = change.condition().version();
+            final Place version = change.condition().version();
             buffer.put((byte) ACTIONS.indexOf(change.action()))
                     .put((byte) CONDITIONS.indexOf(change.condition().kind()));
-            putVersion(buffer, version == null ? NO_VERSION : version);
+            putVersion(buffer, version == null ? Place.NONE : version);
             buffer.putLong(change.ticks()).put((byte) (change.isOwned() ? 1 : 0));
             putBytes(buffer, change.key());
             if (change.value() != null) {
@@ -146,7 +144,7 @@ final class MapCodecs {
         for (int left = buffer.getInt(); left > 0; left--) {
             final Change.Action action = ACTIONS.get(buffer.get());
             final Condition.Kind kind = CONDITIONS.get(buffer.get());
-            final Version version = getVersion(buffer);
+            final Place version = getVersion(buffer);
             final long ticks = buffer.getLong();
             final boolean isOwned = buffer.get() != 0;
             final Bytes key = getBytes(buffer);
@@ -234,7 +232,7 @@ final class MapCodecs {
 
     private static Stored getStored(final ByteBuffer buffer) {
         final Bytes value = getBytes(buffer);
-        final Version version = getVersion(buffer);
+        final Place version = getVersion(buffer);
         final long endsAtTick = buffer.getLong();
         final boolean isOwned = buffer.get() != 0;
         final int node = buffer.getInt();
@@ -242,12 +240,12 @@ final class MapCodecs {
         return new Stored(value, version, endsAtTick, isOwned ? new GroupMember(new NodeId(node), number) : null);
     }
 
-    private static void putVersion(final ByteBuffer buffer, final Version version) {
+    private static void putVersion(final ByteBuffer buffer, final Place version) {
         buffer.putLong(version.life()).putLong(version.index());
     }
 
-    private static Version getVersion(final ByteBuffer buffer) {
-        return new Version(buffer.getLong(), buffer.getLong());
+    private static Place getVersion(final ByteBuffer buffer) {
+        return new Place(buffer.getLong(), buffer.getLong());
     }
 
     private static void putBytes(final ByteBuffer buffer, final Bytes bytes) {

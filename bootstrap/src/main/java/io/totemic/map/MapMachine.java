@@ -10,7 +10,6 @@ import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
-import io.totemic.map.core.Version;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
@@ -40,7 +39,7 @@ final class MapMachine implements InspectableMachine<MapState, MapCommand, MapRe
     public Applied<MapState, MapResult> apply(
             final MapState state, final MapCommand command, final GroupMember sender, final Place place) {
         final MapState.Outcome outcome = command instanceof MapCommand.Write write
-                ? state.write(write, sender, new Version(place.life(), place.index()))
+                ? state.write(write, sender, place)
                 : state.tick((MapCommand.Tick) command);
         return new Applied<>(outcome.state(), outcome.result());
     }
@@ -70,7 +69,7 @@ final class MapMachine implements InspectableMachine<MapState, MapCommand, MapRe
                 () -> keys.apply(key),
                 () -> values.apply(stored),
                 stored.value().length(),
-                EntryCodec.place(stored.version()).toSortableString(),
+                stored.version().toSortableString(),
                 stored.endsAtTick() == Stored.NEVER ? Optional.empty() : Optional.of(stored.endsAtTick() - tick - 1),
                 Optional.ofNullable(stored.owner()).map(GroupMember::node));
     }

@@ -128,6 +128,6 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
             return new NotDone<>(
                     Reason.FULL, "the map would have " + full.bytes() + " bytes, its limit is " + limitBytes);
         }
-        return new Written<>(EntryCodec.place(((MapResult.Written) done.result()).version()));
+        return new Written<>(((MapResult.Written) done.result()).version());
     }
 }

@@ -6,7 +6,6 @@ package io.totemic.map;
 
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
-import io.totemic.map.core.Version;
 import io.totemic.replicated.Place;
 import java.util.Objects;
 
@@ -75,7 +74,7 @@ public final class Write<K, V> {
 
     /** The same change, provided that nobody has written the entry since this version. */
     public Write<K, V> ifVersion(final Place version) {
-        return with(Condition.version(new Version(version.life(), version.index())), lifetime);
+        return with(Condition.version(version), lifetime);
     }
 
     /**

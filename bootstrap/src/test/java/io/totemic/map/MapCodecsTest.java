@@ -16,9 +16,9 @@ import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
-import io.totemic.map.core.Version;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class MapCodecsTest {
 
     private static final Bytes KEY = Bytes.of(new byte[] {1, 2, 3});
     private static final Bytes VALUE = Bytes.of(new byte[] {4});
-    private static final Version VERSION = new Version(7, 1L << 40);
+    private static final Place VERSION = new Place(7, 1L << 40);
     private static final GroupMember OWNER = new GroupMember(NodeId.of(5), 6);
     private static final Stored STORED = new Stored(VALUE, VERSION, Stored.NEVER, OWNER);
 
@@ -95,7 +95,7 @@ final class MapCodecsTest {
     @Test
     void shouldRefuseAnOwnerOnNodeZero() {
         final Stored owned =
-                new Stored(Bytes.of(new byte[0]), new Version(1, 1), Stored.NEVER, new GroupMember(NodeId.of(1), 0));
+                new Stored(Bytes.of(new byte[0]), new Place(1, 1), Stored.NEVER, new GroupMember(NodeId.of(1), 0));
         final byte[] result = MapCodecs.RESULTS.encode(new MapResult.Unmet(0, owned));
         result[result.length - 1 - Integer.BYTES] = 0;
 

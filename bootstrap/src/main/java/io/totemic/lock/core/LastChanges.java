@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.core;
 
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,24 +17,24 @@ import java.util.List;
  * @param older those before them, which are dropped when there are enough newer ones
  * @param newerCount length of {@code newer}
  */
-record LastChanges(Token after, Change newer, Change older, int newerCount) {
+record LastChanges(Place after, Change newer, Change older, int newerCount) {
 
     /** After this number of changes the older ones are dropped. */
     static final int NEWER_MAX = 1_024;
 
     /** After all places: no change is known. */
-    static final LastChanges UNKNOWN = none(new Token(-1, -1));
+    static final LastChanges UNKNOWN = none(new Place(-1, -1));
 
     /** A changed key, linked to the one before it. */
-    record Change(String key, Token at, Change before) {}
+    record Change(String key, Place at, Change before) {}
 
     /** Nothing is known: {@code now} and everything before it may have changed any key. */
-    static LastChanges none(final Token now) {
+    static LastChanges none(final Place now) {
         return new LastChanges(now, null, null, 0);
     }
 
     /** A copy with one more change. */
-    LastChanges with(final String key, final Token now) {
+    LastChanges with(final String key, final Place now) {
         if (this.equals(UNKNOWN)) {
             return none(now);
         }
@@ -44,7 +45,7 @@ record LastChanges(Token after, Change newer, Change older, int newerCount) {
     }
 
     /** The keys that were changed after {@code seen}; null if that is not known, so that any may have been. */
-    List<String> since(final Token seen) {
+    List<String> since(final Place seen) {
         if (seen.compareTo(after) < 0) {
             return null;
         }

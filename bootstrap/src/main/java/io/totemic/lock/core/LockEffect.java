@@ -4,6 +4,8 @@
  */
 package io.totemic.lock.core;
 
+import io.totemic.replicated.Place;
+
 /** What {@link LockRequests} want done. */
 public sealed interface LockEffect {
 
@@ -33,7 +35,7 @@ public sealed interface LockEffect {
     }
 
     /** Notify the owner that it holds the lock. */
-    record TellGranted(long requestNumber, Token token) implements LockEffect {
+    record TellGranted(long requestNumber, Place token) implements LockEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.notifyGranted(this);

@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.core;
 
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -15,13 +16,13 @@ import java.util.function.Predicate;
  * @param wishes the holders, followed by those that wait
  * @param token the place at which the lock was granted to the first of those that hold it together
  * @param lostAt the place at which a holder was removed because its node was lost: it may still act as holder.
- *     {@link Token#NONE} if nobody can
+ *     {@link Place#NONE} if nobody can
  * @param isLostAlone whether such a holder had the lock alone
  */
-record LockQueue(List<Wish> wishes, Token token, Token lostAt, boolean isLostAlone) {
+record LockQueue(List<Wish> wishes, Place token, Place lostAt, boolean isLostAlone) {
 
     /** Nobody requests the lock. */
-    static final LockQueue FREE = new LockQueue(List.of(), Token.NONE, Token.NONE, false);
+    static final LockQueue FREE = new LockQueue(List.of(), Place.NONE, Place.NONE, false);
 
     /**
      * A request for the lock.
@@ -58,7 +59,7 @@ record LockQueue(List<Wish> wishes, Token token, Token lostAt, boolean isLostAlo
 
     /** Whether a lost holder may still act in a way that excludes this one. */
     boolean isContested(final boolean isShared) {
-        return !lostAt.equals(Token.NONE) && (isLostAlone || !isShared);
+        return !lostAt.equals(Place.NONE) && (isLostAlone || !isShared);
     }
 
     /** Whether such a request would be granted at once. */
@@ -71,18 +72,18 @@ record LockQueue(List<Wish> wishes, Token token, Token lostAt, boolean isLostAlo
     }
 
     boolean isForgettable() {
-        return wishes.isEmpty() && lostAt.equals(Token.NONE);
+        return wishes.isEmpty() && lostAt.equals(Place.NONE);
     }
 
     /** The queue with one more request at its end. */
-    LockQueue with(final Wish wish, final Token now) {
+    LockQueue with(final Wish wish, final Place now) {
         final List<Wish> longer = new ArrayList<>(wishes);
         longer.add(wish);
         return new LockQueue(longer, wishes.isEmpty() ? now : token, lostAt, isLostAlone);
     }
 
     /** The queue without the request at this index. */
-    LockQueue without(final int index, final Token now) {
+    LockQueue without(final int index, final Place now) {
         final List<Wish> shorter = new ArrayList<>(wishes);
         shorter.remove(index);
         final boolean isHeldOn = index >= holders() || holders() > 1;
@@ -90,7 +91,7 @@ record LockQueue(List<Wish> wishes, Token token, Token lostAt, boolean isLostAlo
     }
 
     /** The queue without the requests of lost nodes; the same object if there are none. */
-    LockQueue retain(final Predicate<Owner> hasStayed, final Token now) {
+    LockQueue retain(final Predicate<Owner> hasStayed, final Place now) {
         final List<Wish> left =
                 wishes.stream().filter(wish -> hasStayed.test(wish.owner())).toList();
         if (left.size() == wishes.size()) {
@@ -108,9 +109,9 @@ record LockQueue(List<Wish> wishes, Token token, Token lostAt, boolean isLostAlo
     }
 
     /** The queue when all holders that were lost up to {@code until} have certainly stopped. */
-    LockQueue settle(final Token until) {
-        return lostAt.equals(Token.NONE) || lostAt.compareTo(until) > 0
+    LockQueue settle(final Place until) {
+        return lostAt.equals(Place.NONE) || lostAt.compareTo(until) > 0
                 ? this
-                : new LockQueue(wishes, token, Token.NONE, false);
+                : new LockQueue(wishes, token, Place.NONE, false);
     }
 }

@@ -6,6 +6,7 @@ package io.totemic.lock.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -35,7 +36,7 @@ public final class LockRequests {
 
     private static final class LockRequest {
         private Stage stage = Stage.WAITING;
-        private Token token = Token.NONE;
+        private Place token = Place.NONE;
         private boolean isAsking;
     }
 

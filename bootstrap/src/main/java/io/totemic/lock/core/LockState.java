@@ -5,6 +5,7 @@
 package io.totemic.lock.core;
 
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -15,10 +16,10 @@ import java.util.SortedSet;
  * @param queue the holder, if there is one, followed by those that wait
  * @param token the token of the holder: the place at which it was granted the lock
  */
-public record LockState(List<Owner> queue, Token token) {
+public record LockState(List<Owner> queue, Place token) {
 
     /** Nobody requests the lock. */
-    public static final LockState FREE = new LockState(List.of(), Token.NONE);
+    public static final LockState FREE = new LockState(List.of(), Place.NONE);
 
     public LockState {
         queue = List.copyOf(queue);
@@ -35,7 +36,7 @@ public record LockState(List<Owner> queue, Token token) {
     }
 
     /** The state after {@code owner} has requested the lock, at the place {@code now}; unchanged if it had already. */
-    public LockState acquire(final Owner owner, final Token now) {
+    public LockState acquire(final Owner owner, final Place now) {
         if (queue.contains(owner)) {
             return this;
         }
@@ -45,20 +46,20 @@ public record LockState(List<Owner> queue, Token token) {
     }
 
     /** The state after {@code owner} has released the lock, or withdrawn its request. */
-    public LockState release(final Owner owner, final Token now) {
+    public LockState release(final Owner owner, final Place now) {
         final List<Owner> shorter = new ArrayList<>(queue);
         shorter.remove(owner);
         return follow(shorter, now);
     }
 
     /** The state without the owners at replicas that have not stayed. */
-    public LockState retain(final SortedSet<GroupMember> stayed, final Token now) {
+    public LockState retain(final SortedSet<GroupMember> stayed, final Place now) {
         final List<Owner> shorter = new ArrayList<>(queue);
         shorter.removeIf(owner -> !stayed.contains(owner.replica()));
         return follow(shorter, now);
     }
 
-    private LockState follow(final List<Owner> next, final Token now) {
+    private LockState follow(final List<Owner> next, final Place now) {
         final boolean isHeldOn = !next.isEmpty() && isHeldBy(next.get(0));
         return new LockState(next, isHeldOn ? token : now);
     }

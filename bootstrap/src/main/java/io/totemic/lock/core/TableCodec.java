@@ -7,6 +7,7 @@ package io.totemic.lock.core;
 import io.totemic.lock.core.LockQueue.Wish;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -54,12 +55,12 @@ public final class TableCodec {
     public static TableState decode(final byte[] bytes) {
         final ByteBuffer buffer = ByteBuffer.wrap(bytes);
         final long life = buffer.getLong();
-        final Token pastUntil = token(buffer);
+        final Place pastUntil = token(buffer);
         final Map<String, LockQueue> queues = new TreeMap<>();
         while (buffer.hasRemaining()) {
             final String key = string(buffer, buffer.getInt());
-            final Token token = token(buffer);
-            final Token lostAt = token(buffer);
+            final Place token = token(buffer);
+            final Place lostAt = token(buffer);
             final boolean isLostAlone = buffer.get() != 0;
             final List<Wish> wishes = new ArrayList<>();
             for (int left = buffer.getInt(); left > 0; left--) {
@@ -80,11 +81,11 @@ public final class TableCodec {
         return new String(name, StandardCharsets.UTF_8);
     }
 
-    private static void put(final ByteBuffer buffer, final Token token) {
+    private static void put(final ByteBuffer buffer, final Place token) {
         buffer.putLong(token.life()).putLong(token.index());
     }
 
-    private static Token token(final ByteBuffer buffer) {
-        return new Token(buffer.getLong(), buffer.getLong());
+    private static Place token(final ByteBuffer buffer) {
+        return new Place(buffer.getLong(), buffer.getLong());
     }
 }

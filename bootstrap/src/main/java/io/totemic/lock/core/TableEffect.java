@@ -4,6 +4,8 @@
  */
 package io.totemic.lock.core;
 
+import io.totemic.replicated.Place;
+
 /** What {@link TableRequests} want done. */
 public sealed interface TableEffect {
 
@@ -51,7 +53,7 @@ public sealed interface TableEffect {
     }
 
     /** Notify the replicas that all holders that were lost up to a place have stopped, and pass on the answer. */
-    record AskSettle(Token until) implements TableEffect {
+    record AskSettle(Place until) implements TableEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.askSettle(this);
@@ -71,7 +73,7 @@ public sealed interface TableEffect {
      *
      * @param token the token of a grant; null for other notices
      */
-    record Tell(long requestNumber, Notice notice, Token token) implements TableEffect {
+    record Tell(long requestNumber, Notice notice, Place token) implements TableEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.tell(this);

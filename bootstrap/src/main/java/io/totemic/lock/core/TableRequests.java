@@ -9,6 +9,7 @@ import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class TableRequests {
         private final boolean isShared;
         private final boolean isPatient;
         private Stage stage = Stage.WAITING;
-        private Token token;
+        private Place token;
         private boolean isAsking;
         private boolean isInterrupted;
         private boolean isWanted;
@@ -61,8 +62,8 @@ public final class TableRequests {
     private final TreeMap<String, TreeSet<Long>> numbersOf = new TreeMap<>();
     private GroupMember self;
     private TableState state = TableState.EMPTY;
-    private Token compared = Token.NONE;
-    private Token now = Token.NONE;
+    private Place compared = Place.NONE;
+    private Place now = Place.NONE;
     private boolean isInForce;
     private boolean isAgreeing;
     private boolean isSettling;
@@ -137,7 +138,7 @@ public final class TableRequests {
      * @param newSelf the replica of this node
      */
     public void onState(
-            final TableState newState, final Token newNow, final GroupMember newSelf, final Effects<TableEffect> out) {
+            final TableState newState, final Place newNow, final GroupMember newSelf, final Effects<TableEffect> out) {
         state = newState;
         now = newNow;
         self = newSelf;

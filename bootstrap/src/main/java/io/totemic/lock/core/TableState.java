@@ -7,6 +7,7 @@ package io.totemic.lock.core;
 import io.totemic.lock.core.LockQueue.Wish;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ public final class TableState {
     static final int QUEUE_BYTES = 4 * Long.BYTES + 1 + 2 * Integer.BYTES;
 
     /** The table without locks, before its first life. */
-    public static final TableState EMPTY = new TableState(TreePMap.empty(), 0, 0, Token.NONE, 0, LastChanges.UNKNOWN);
+    public static final TableState EMPTY = new TableState(TreePMap.empty(), 0, 0, Place.NONE, 0, LastChanges.UNKNOWN);
 
     /** What became of a request. */
     public enum Outcome {
@@ -53,7 +54,7 @@ public final class TableState {
     private final TreePMap<String, LockQueue> queues;
     private final long bytes;
     private final long life;
-    private final Token pastUntil;
+    private final Place pastUntil;
     private final int contested;
     private final LastChanges recent;
 
@@ -61,7 +62,7 @@ public final class TableState {
             final TreePMap<String, LockQueue> queues,
             final long bytes,
             final long life,
-            final Token pastUntil,
+            final Place pastUntil,
             final int contested,
             final LastChanges recent) {
         this.queues = queues;
@@ -87,8 +88,8 @@ public final class TableState {
         return life;
     }
 
-    /** Until when anybody may have been granted any lock in an earlier life; {@link Token#NONE} if that is over. */
-    Token pastUntil() {
+    /** Until when anybody may have been granted any lock in an earlier life; {@link Place#NONE} if that is over. */
+    Place pastUntil() {
         return pastUntil;
     }
 
@@ -110,7 +111,7 @@ public final class TableState {
     }
 
     /** The token of those that hold this lock. */
-    public Token token(final String key) {
+    public Place token(final String key) {
         return queue(key).token();
     }
 
@@ -152,18 +153,18 @@ public final class TableState {
     }
 
     /** The keys whose queues may have changed after {@code seen}; null if all may have. */
-    List<String> changedSince(final Token seen) {
+    List<String> changedSince(final Place seen) {
         return recent.since(seen);
     }
 
     /** Whether a holder that has lost its lock may not have noticed that yet. */
     boolean hasContested() {
-        return contested > 0 || !pastUntil.equals(Token.NONE);
+        return contested > 0 || !pastUntil.equals(Place.NONE);
     }
 
     /** Whether nobody else can still act as a holder that excludes this one. */
     boolean isUncontested(final LockQueue queue, final boolean isShared) {
-        return pastUntil.equals(Token.NONE) && !queue.isContested(isShared);
+        return pastUntil.equals(Place.NONE) && !queue.isContested(isShared);
     }
 
     /**
@@ -172,12 +173,12 @@ public final class TableState {
      * @param isPatient whether the owner waits if others have the lock
      */
     public Changed acquire(
-            final String key, final Owner owner, final boolean isShared, final boolean isPatient, final Token now) {
+            final String key, final Owner owner, final boolean isShared, final boolean isPatient, final Place now) {
         final LockQueue before = queue(key);
         if (before.indexOf(owner) >= 0) {
             return new Changed(this, Outcome.QUEUED);
         }
-        if (!isPatient && !(before.isFreeFor(isShared) && pastUntil.equals(Token.NONE))) {
+        if (!isPatient && !(before.isFreeFor(isShared) && pastUntil.equals(Place.NONE))) {
             return new Changed(this, Outcome.BUSY);
         }
         final LockQueue after = before.with(new Wish(owner, isShared), now);
@@ -188,14 +189,14 @@ public final class TableState {
     }
 
     /** The table after {@code owner} has released a lock, or withdrawn its request. */
-    public Changed release(final String key, final Owner owner, final Token now) {
+    public Changed release(final String key, final Owner owner, final Place now) {
         final LockQueue before = queue(key);
         final int index = before.indexOf(owner);
         return new Changed(index < 0 ? this : with(key, before, before.without(index, now), now), Outcome.GONE);
     }
 
     /** The table without the owners at replicas that have not stayed. */
-    public TableState retain(final SortedSet<GroupMember> stayed, final Token now) {
+    public TableState retain(final SortedSet<GroupMember> stayed, final Place now) {
         final TableState all = replaceAll(queue -> queue.retain(owner -> stayed.contains(owner.replica()), now), now);
         return all.life == now.life()
                 ? all
@@ -203,18 +204,18 @@ public final class TableState {
     }
 
     /** The table when all holders that were lost up to {@code until} have certainly stopped. */
-    public TableState settle(final Token until, final Token now) {
+    public TableState settle(final Place until, final Place now) {
         final boolean isPastOver = pastUntil.compareTo(until) <= 0;
         final TableState all = contested == 0 ? this : replaceAll(queue -> queue.settle(until), now);
         return new TableState(
-                all.queues, all.bytes, life, isPastOver ? Token.NONE : pastUntil, all.contested, LastChanges.none(now));
+                all.queues, all.bytes, life, isPastOver ? Place.NONE : pastUntil, all.contested, LastChanges.none(now));
     }
 
     private interface Change {
         LockQueue of(LockQueue queue);
     }
 
-    private TableState replaceAll(final Change change, final Token now) {
+    private TableState replaceAll(final Change change, final Place now) {
         final List<Map.Entry<String, LockQueue>> changed = new ArrayList<>();
         queues.forEach((key, queue) -> {
             final LockQueue after = change.of(queue);
@@ -229,7 +230,7 @@ public final class TableState {
         return new TableState(all.queues, all.bytes, life, pastUntil, all.contested, LastChanges.none(now));
     }
 
-    private TableState with(final String key, final LockQueue before, final LockQueue after, final Token now) {
+    private TableState with(final String key, final LockQueue before, final LockQueue after, final Place now) {
         return new TableState(
                 after.isForgettable() ? queues.minus(key) : queues.plus(key, after),
                 bytes - bytesOf(key, before) + bytesOf(key, after),
@@ -240,7 +241,7 @@ public final class TableState {
     }
 
     private static int contested(final LockQueue queue) {
-        return queue.lostAt().equals(Token.NONE) ? 0 : 1;
+        return queue.lostAt().equals(Place.NONE) ? 0 : 1;
     }
 
     private static long bytesOf(final String key, final LockQueue queue) {
@@ -252,10 +253,10 @@ public final class TableState {
     }
 
     /** A table that was received. */
-    static TableState received(final Map<String, LockQueue> queues, final long life, final Token pastUntil) {
+    static TableState received(final Map<String, LockQueue> queues, final long life, final Place pastUntil) {
         TableState all = new TableState(TreePMap.empty(), 0, life, pastUntil, 0, LastChanges.UNKNOWN);
         for (final Map.Entry<String, LockQueue> each : queues.entrySet()) {
-            all = all.with(each.getKey(), LockQueue.FREE, each.getValue(), Token.NONE);
+            all = all.with(each.getKey(), LockQueue.FREE, each.getValue(), Place.NONE);
         }
         return new TableState(all.queues, all.bytes, life, pastUntil, all.contested, LastChanges.UNKNOWN);
     }

@@ -4,12 +4,14 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.replicated.Place;
+
 /**
  * What must be under a key so that a change is made.
  *
  * @param version only for {@link Kind#VERSION}, otherwise null
  */
-public record Condition(Kind kind, Version version) {
+public record Condition(Kind kind, Place version) {
 
     /** Holds always. */
     public static final Condition ANY = new Condition(Kind.ANY, null);
@@ -29,7 +31,7 @@ public record Condition(Kind kind, Version version) {
     }
 
     /** There is an entry, and it has this version. */
-    public static Condition version(final Version version) {
+    public static Condition version(final Place version) {
         return new Condition(Kind.VERSION, version);
     }
 

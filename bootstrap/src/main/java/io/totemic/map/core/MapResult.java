@@ -4,6 +4,8 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.replicated.Place;
+
 /** The result of a command. */
 public sealed interface MapResult {
 
@@ -13,7 +15,7 @@ public sealed interface MapResult {
      * @param version the version of the entries that were written. The place of the answer may be a later one, if the
      *     command was repeated
      */
-    record Written(Version version) implements MapResult {}
+    record Written(Place version) implements MapResult {}
 
     /**
      * Nothing was changed, because the condition of a change does not hold.

@@ -5,6 +5,7 @@
 package io.totemic.map.core;
 
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ public final class MapState {
      * @param writer the replica whose client wants the changes
      * @param version the place of the command
      */
-    public Outcome write(final MapCommand.Write write, final GroupMember writer, final Version version) {
+    public Outcome write(final MapCommand.Write write, final GroupMember writer, final Place version) {
         final List<Change> changes = write.changes();
         for (int i = 0; i < changes.size(); i++) {
             final Stored current = entries.get(changes.get(i).key());
@@ -144,7 +145,7 @@ public final class MapState {
                 : new Outcome(next, new MapResult.Written(version));
     }
 
-    private MapState with(final Change change, final GroupMember writer, final Version version) {
+    private MapState with(final Change change, final GroupMember writer, final Place version) {
         final Stored before = entries.get(change.key());
         final long endsAtTick = change.ticks() == Change.FOR_EVER ? Stored.NEVER : tick + change.ticks() + 1;
         final GroupMember owner = change.isOwned() ? writer : null;

@@ -5,6 +5,7 @@
 package io.totemic.map.core;
 
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 
 /**
  * What the map has under a key.
@@ -13,7 +14,7 @@ import io.totemic.protocol.group.GroupMember;
  * @param endsAtTick the tick at which it is removed; {@link #NEVER} if time does not remove it
  * @param owner the replica with which it is removed; null if it belongs to none
  */
-public record Stored(Bytes value, Version version, long endsAtTick, GroupMember owner) {
+public record Stored(Bytes value, Place version, long endsAtTick, GroupMember owner) {
 
     /** Later than any tick. */
     public static final long NEVER = Long.MAX_VALUE;

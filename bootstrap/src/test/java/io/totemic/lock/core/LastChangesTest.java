@@ -6,6 +6,7 @@ package io.totemic.lock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.replicated.Place;
 import org.junit.jupiter.api.Test;
 
 final class LastChangesTest {
@@ -40,7 +41,7 @@ final class LastChangesTest {
                 .containsExactly("b");
     }
 
-    private static Token at(final long index) {
-        return new Token(1, index);
+    private static Place at(final long index) {
+        return new Place(1, index);
     }
 }

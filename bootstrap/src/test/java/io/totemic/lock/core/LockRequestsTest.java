@@ -16,6 +16,7 @@ import io.totemic.lock.core.LockEffect.TellSuspended;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ final class LockRequestsTest {
 
     private static final GroupMember SELF = new GroupMember(NodeId.of(1), 1);
     private static final Owner OTHER = new Owner(new GroupMember(NodeId.of(2), 1), 1);
-    private static final Token TOKEN = new Token(1, 5);
+    private static final Place TOKEN = new Place(1, 5);
 
     private final LockRequests requests = new LockRequests();
     private final Effects<LockEffect> effects = new Effects<>();
@@ -95,7 +96,7 @@ final class LockRequestsTest {
         requests.onSuspended(effects);
         effects.clear();
 
-        requests.onState(LockState.FREE.acquire(OTHER, new Token(1, 9)), SELF, effects);
+        requests.onState(LockState.FREE.acquire(OTHER, new Place(1, 9)), SELF, effects);
         expect(new TellLost(request));
         requests.onState(LockState.FREE, SELF, effects);
         expect();

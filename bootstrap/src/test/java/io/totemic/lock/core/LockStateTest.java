@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ final class LockStateTest {
         assertThat(held.retain(new TreeSet<>(List.of(FIRST, SECOND)), at(9))).isEqualTo(held);
     }
 
-    private static Token at(final long index) {
-        return new Token(1, index);
+    private static Place at(final long index) {
+        return new Place(1, index);
     }
 }

@@ -15,6 +15,7 @@ import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -92,7 +93,7 @@ final class TableRequestsTest {
         assertThat(effects()).isEmpty();
 
         requests.onSettled(effects);
-        final Token until = now();
+        final Place until = now();
         assertThat(effects()).containsExactly(new AskSettle(until));
         table = table.settle(until, next());
         show();
@@ -183,11 +184,11 @@ final class TableRequestsTest {
         return all;
     }
 
-    private Token next() {
-        return new Token(1, ++index);
+    private Place next() {
+        return new Place(1, ++index);
     }
 
-    private Token now() {
-        return new Token(1, index);
+    private Place now() {
+        return new Place(1, index);
     }
 }

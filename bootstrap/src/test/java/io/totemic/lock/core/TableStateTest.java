@@ -11,6 +11,7 @@ import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -34,7 +35,7 @@ final class TableStateTest {
         acquire("a", A, SHARED);
         acquire("a", B, SHARED);
         acquire("a", C, ALONE);
-        final Token shared = table.queue("a").token();
+        final Place shared = table.queue("a").token();
         assertThat(table.queue("a").holders()).isEqualTo(2);
 
         release("a", A);
@@ -76,7 +77,7 @@ final class TableStateTest {
         acquire("alone", B, ALONE);
         acquire("other", B, ALONE);
         table = table.retain(new TreeSet<>(List.of(SECOND)), next());
-        final Token lost = new Token(1, index);
+        final Place lost = new Place(1, index);
 
         assertThat(isUncontested("alone", ALONE)).isFalse();
         assertThat(isUncontested("alone", SHARED)).isFalse();
@@ -86,7 +87,7 @@ final class TableStateTest {
         release("alone", B);
         assertThat(isUncontested("alone", ALONE)).as("while nobody has it").isFalse();
 
-        table = table.settle(new Token(1, lost.index() - 1), next());
+        table = table.settle(new Place(1, lost.index() - 1), next());
         assertThat(table.hasContested()).as("settled too early").isTrue();
         table = table.settle(lost, next());
         assertThat(table.hasContested()).isFalse();
@@ -98,12 +99,12 @@ final class TableStateTest {
     void shouldContestEverythingInANewLife() {
         begin();
         acquire("a", A, ALONE);
-        table = table.retain(new TreeSet<>(List.of(FIRST, SECOND)), new Token(2, 1));
+        table = table.retain(new TreeSet<>(List.of(FIRST, SECOND)), new Place(2, 1));
         assertThat(isUncontested("b", SHARED)).isFalse();
-        assertThat(table.acquire("b", B, SHARED, false, new Token(2, 2)).outcome())
+        assertThat(table.acquire("b", B, SHARED, false, new Place(2, 2)).outcome())
                 .isEqualTo(Outcome.BUSY);
 
-        table = table.settle(new Token(2, 1), new Token(2, 3));
+        table = table.settle(new Place(2, 1), new Place(2, 3));
         assertThat(isUncontested("b", SHARED)).isTrue();
     }
 
@@ -146,7 +147,7 @@ final class TableStateTest {
     /** The first agreement of the replicas, after which everything is settled. */
     private void begin() {
         table = table.retain(new TreeSet<>(List.of(FIRST, SECOND)), next());
-        table = table.settle(new Token(1, index), next());
+        table = table.settle(new Place(1, index), next());
     }
 
     private void acquire(final String key, final Owner owner, final boolean isShared) {
@@ -161,7 +162,7 @@ final class TableStateTest {
         return table.isUncontested(table.queue(key), isShared);
     }
 
-    private Token next() {
-        return new Token(1, ++index);
+    private Place next() {
+        return new Place(1, ++index);
     }
 }

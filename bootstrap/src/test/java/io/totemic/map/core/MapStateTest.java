@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class MapStateTest {
 
     private MapResult write(final GroupMember writer, final Change... changes) {
         final MapState.Outcome outcome =
-                map.write(new MapCommand.Write(List.of(changes), LIMIT), writer, new Version(1, ++place));
+                map.write(new MapCommand.Write(List.of(changes), LIMIT), writer, new Place(1, ++place));
         map = outcome.state();
         return outcome.result();
     }
@@ -67,7 +68,7 @@ final class MapStateTest {
 
         assertThat(write(ONE, put("b", "1", Condition.ABSENT), put("a", "2", Condition.ABSENT)))
                 .isEqualTo(new MapResult.Unmet(1, a));
-        assertThat(write(ONE, put("a", "2", Condition.version(new Version(1, 7)))))
+        assertThat(write(ONE, put("a", "2", Condition.version(new Place(1, 7)))))
                 .isEqualTo(new MapResult.Unmet(0, a));
         assertThat(write(ONE, change(Change.Action.REMOVE, "b", Condition.PRESENT)))
                 .isEqualTo(new MapResult.Unmet(0, null));
@@ -77,7 +78,7 @@ final class MapStateTest {
                         ONE,
                         change(Change.Action.REMOVE, "a", Condition.version(a.version())),
                         put("b", "2", Condition.ABSENT)))
-                .isEqualTo(new MapResult.Written(new Version(1, place)));
+                .isEqualTo(new MapResult.Written(new Place(1, place)));
         assertThat(keys()).containsExactly("b");
     }
 
@@ -146,14 +147,14 @@ final class MapStateTest {
     void shouldLetAMapShrinkThatIsTooLarge() {
         write(ONE, put("a", "12345", Condition.ANY), put("b", "12345", Condition.ANY));
 
-        final MapState.Outcome grown = map.write(
-                new MapCommand.Write(List.of(put("a", "123456", Condition.ANY)), 100), ONE, new Version(1, 9));
+        final MapState.Outcome grown =
+                map.write(new MapCommand.Write(List.of(put("a", "123456", Condition.ANY)), 100), ONE, new Place(1, 9));
         assertThat(grown.result()).isEqualTo(new MapResult.Full(map.bytes() + 1));
         assertThat(grown.state()).isSameAs(map);
 
         final MapState.Outcome shrunk =
-                map.write(new MapCommand.Write(List.of(put("a", "1234", Condition.ANY)), 100), ONE, new Version(1, 9));
-        assertThat(shrunk.result()).isEqualTo(new MapResult.Written(new Version(1, 9)));
+                map.write(new MapCommand.Write(List.of(put("a", "1234", Condition.ANY)), 100), ONE, new Place(1, 9));
+        assertThat(shrunk.result()).isEqualTo(new MapResult.Written(new Place(1, 9)));
     }
 
     @Test
@@ -187,7 +188,7 @@ final class MapStateTest {
 
     @Test
     void shouldKeepALifetimeWithAndWithoutTheCapability() {
-        final Version version = new Version(1, 1);
+        final Place version = new Place(1, 1);
         final MapState before =
                 MapState.of(new TreeMap<>(Map.of(bytes("a"), new Stored(bytes("1"), version, 9, ONE))), 4);
         final Change keeping =

@@ -136,6 +136,8 @@ final class ArchitectureRules {
             if (name.equals(root) || name.startsWith(root + ".")) {
                 return name.startsWith(root + ".protocol")
                         || name.startsWith(root + ".config")
+                        // A plain value, which is in the API and cannot move.
+                        || base.getFullName().equals(root + ".replicated.Place")
                         || (name + ".").contains(".core.");
             }
             final boolean isPureJdk = PURE_PACKAGES.contains(name) && !IMPURE_TYPES.contains(base.getFullName());

@@ -10,7 +10,6 @@ import io.totemic.lock.LockTableMachine.Change;
 import io.totemic.lock.LockTableMachine.Kind;
 import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.TableState;
-import io.totemic.lock.core.Token;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -24,14 +23,14 @@ public final class TableTargets {
     private static final GroupMember LOST = new GroupMember(NodeId.of(2), 1);
     private static final Place PLACE = new Place(4, 9);
     private static final LockTableMachine MACHINE = new LockTableMachine();
-    private static final Change SETTLE = new Change(Kind.SETTLE, 0, "", new Token(4, 8));
+    private static final Change SETTLE = new Change(Kind.SETTLE, 0, "", new Place(4, 8));
 
     private static final TableState STATE = TableState.EMPTY
-            .acquire("a", new Owner(LOST, 1), false, true, new Token(4, 1))
+            .acquire("a", new Owner(LOST, 1), false, true, new Place(4, 1))
             .state()
-            .acquire("a", new Owner(STAYING, 1), true, true, new Token(4, 2))
+            .acquire("a", new Owner(STAYING, 1), true, true, new Place(4, 2))
             .state()
-            .acquire("b", new Owner(STAYING, 2), true, true, new Token(4, 3))
+            .acquire("b", new Owner(STAYING, 2), true, true, new Place(4, 3))
             .state();
 
     private TableTargets() {}
@@ -41,8 +40,8 @@ public final class TableTargets {
         return new CodecTarget<>(
                 LockTableMachine.CHANGES,
                 List.of(
-                        new Change(Kind.TAKE, 3, "b", Token.NONE),
-                        new Change(Kind.RELEASE, 1, "a", Token.NONE),
+                        new Change(Kind.TAKE, 3, "b", Place.NONE),
+                        new Change(Kind.RELEASE, 1, "a", Place.NONE),
                         SETTLE),
                 change -> apply(STATE, change));
     }

@@ -13,7 +13,6 @@ import io.totemic.map.core.Condition;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
-import io.totemic.map.core.Version;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -25,7 +24,7 @@ import java.util.TreeSet;
 public final class MapTargets {
 
     private static final GroupMember WRITER = new GroupMember(NodeId.of(2), 1);
-    private static final Version VERSION = new Version(4, 7);
+    private static final Place VERSION = new Place(4, 7);
     private static final Place PLACE = new Place(4, 8);
     private static final MapMachine MACHINE = new MapMachine(key -> key, stored -> stored);
 
