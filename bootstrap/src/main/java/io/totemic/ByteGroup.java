@@ -13,6 +13,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
+import io.totemic.totem.core.TokenHint;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -85,12 +86,22 @@ public final class ByteGroup {
      */
     public void multicastInOrder(
             final List<byte[]> payloads, final SendOptions options, final ActorRef<SentInOrder> replyTo) {
+        multicastInOrder(payloads, options, TokenHint.NONE, replyTo);
+    }
+
+    /** The same with a hint for the token. */
+    @InternalApi
+    public void multicastInOrder(
+            final List<byte[]> payloads,
+            final SendOptions options,
+            final TokenHint hint,
+            final ActorRef<SentInOrder> replyTo) {
         if (options.isDeliveryAwaited()) {
             throw new IllegalArgumentException("the delivery of messages that are sent in order cannot be awaited");
         }
         Objects.requireNonNull(replyTo, "replyTo");
         payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
-        sends.send(new Cpg.MulticastInOrder(self, options, payloads, replyTo));
+        sends.send(new Cpg.MulticastInOrder(self, options, hint, payloads, replyTo));
     }
 
     /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */

@@ -15,6 +15,7 @@ import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
+import io.totemic.totem.core.TokenHint;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +94,11 @@ public final class Cpg {
 
     /** Several messages, in order: after one that is refused, none is accepted. */
     public record MulticastInOrder(
-            GroupMember member, SendOptions options, List<byte[]> payloads, ActorRef<SentInOrder> replyTo)
+            GroupMember member,
+            SendOptions options,
+            TokenHint hint,
+            List<byte[]> payloads,
+            ActorRef<SentInOrder> replyTo)
             implements Sending {}
 
     /** Multicasts are waiting in {@code line}. */

@@ -260,8 +260,8 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         int accepted = 0;
         SendResult refusal = null;
         for (final byte[] payload : multicasts.payloads()) {
-            final SendResult result =
-                    core.onMulticast(multicasts.member(), multicasts.options(), payload, nextTicket++, effects);
+            final SendResult result = core.onMulticast(
+                    multicasts.member(), multicasts.options(), multicasts.hint(), payload, nextTicket++, effects);
             if (!result.isAccepted()) {
                 refusal = result;
                 break;

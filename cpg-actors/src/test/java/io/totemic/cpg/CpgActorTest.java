@@ -30,6 +30,7 @@ import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
+import io.totemic.totem.core.TokenHint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -198,7 +199,7 @@ class CpgActorTest {
         final byte[] quarter = new byte[(int) CpgSettings.DEFAULT.creditBytes() / 4 - 100];
         final List<byte[]> payloads = List.of(quarter, quarter, quarter, quarter, quarter, new byte[1]);
 
-        line.send(new Cpg.MulticastInOrder(member, SendOptions.AGREED, payloads, sent.getRef()));
+        line.send(new Cpg.MulticastInOrder(member, SendOptions.AGREED, TokenHint.NONE, payloads, sent.getRef()));
         actor.run(new Cpg.SendsWaiting(line));
 
         final SentInOrder answer = sent.receiveMessage();

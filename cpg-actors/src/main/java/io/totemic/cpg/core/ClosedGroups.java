@@ -22,6 +22,7 @@ import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
+import io.totemic.totem.core.TokenHint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -165,6 +166,17 @@ public final class ClosedGroups {
             final byte[] payload,
             final long ticket,
             final Effects<CpgEffect> out) {
+        return onMulticast(member, options, TokenHint.NONE, payload, ticket, out);
+    }
+
+    /** The same with a hint for the token. */
+    public SendResult onMulticast(
+            final GroupMember member,
+            final SendOptions options,
+            final TokenHint hint,
+            final byte[] payload,
+            final long ticket,
+            final Effects<CpgEffect> out) {
         final LocalMember local = locals.find(member);
         final SendResult refusal = refusalOf(local, options, payload.length);
         if (refusal != null) {
@@ -173,7 +185,7 @@ public final class ClosedGroups {
             }
             return refusal;
         }
-        outbox.send(local, options, payload, ticket, out);
+        outbox.send(local, options, hint, payload, ticket, out);
         return options.isDeliveryAwaited() ? null : SendResult.Accepted.INSTANCE;
     }
 

@@ -10,6 +10,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceId;
+import io.totemic.totem.core.TokenHint;
 import java.util.Collection;
 
 /** Submits the messages of this node's members within its credit, large ones in chunks, and says when there is room. */
@@ -41,6 +42,7 @@ final class Outbox {
     void send(
             final LocalMember local,
             final SendOptions options,
+            final TokenHint hint,
             final byte[] payload,
             final long ticket,
             final Effects<CpgEffect> out) {
@@ -54,7 +56,7 @@ final class Outbox {
             submitChunks(local, out);
         } else {
             local.sent.addLast(payload);
-            submit(new OutgoingMessage(ServiceId.CPG, options.guarantee(), local.multicastHeader, payload), out);
+            submit(new OutgoingMessage(ServiceId.CPG, options.guarantee(), local.multicastHeader, payload, hint), out);
         }
     }
 

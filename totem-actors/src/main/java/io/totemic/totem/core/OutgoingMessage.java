@@ -14,8 +14,9 @@ import java.util.Arrays;
  * @param guarantee what its delivery says about the other members
  * @param header delivered before the body; must not change afterwards, and may be shared by several messages
  * @param body must not change afterwards
+ * @param hint what follows it
  */
-public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] header, byte[] body) {
+public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] header, byte[] body, TokenHint hint) {
 
     /** Maximum length of header and body together, in bytes: a payload of 1 MiB and the header of its service. */
     public static final int BODY_MAX_BYTES = 1024 * 1024 + 64;
@@ -31,7 +32,7 @@ public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] hea
 
     /** A message without a header of its own. */
     public OutgoingMessage(final ServiceId service, final Guarantee guarantee, final byte[] body) {
-        this(service, guarantee, NO_HEADER, body);
+        this(service, guarantee, NO_HEADER, body, TokenHint.NONE);
     }
 
     /** An agreed message without a header of its own. */

@@ -31,6 +31,9 @@ final class SendQueue {
 
     private long returnableBytes;
 
+    /** Of the messages that were packed since {@link #takeHint}; null if there were none. */
+    private TokenHint packedHint;
+
     SendQueue(final int maxPayloadBytes) {
         this.maxPayloadBytes = maxPayloadBytes;
         packet = new PacketBuilder(maxPayloadBytes);
@@ -102,6 +105,7 @@ final class SendQueue {
             final int taken = Math.min(remaining, capacityBytes);
             packet.append(message, partialOffset, taken);
             isSafe |= message.isSafe();
+            packedHint = packedHint == null || packedHint == message.hint() ? message.hint() : TokenHint.NONE;
             isFragmented = taken < remaining;
             if (isFragmented) {
                 partial = line;
@@ -112,6 +116,13 @@ final class SendQueue {
             }
         }
         return new Packet(packet.build(isFragmented ? fragmentId : 0), isSafe);
+    }
+
+    /** The hint that all messages share that were packed since the last call. */
+    TokenHint takeHint() {
+        final TokenHint hint = packedHint == null ? TokenHint.NONE : packedHint;
+        packedHint = null;
+        return hint;
     }
 
     private Deque<OutgoingMessage> nextLine() {

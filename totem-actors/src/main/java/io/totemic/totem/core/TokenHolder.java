@@ -34,6 +34,7 @@ public final class TokenHolder {
         final IdleWatch idleWatch;
         final AruWatch aruWatch;
         final LoneSenderWatch loneSenderWatch = new LoneSenderWatch();
+        final HintWatch hintWatch = new HintWatch();
         final TokenRetransmission retransmission;
 
         /** Encapsulated old frames that wait to be sent; null once the ring is installed. */
@@ -222,11 +223,26 @@ public final class TokenHolder {
      * Messages to be sent, in this order; at once if the token is held here. Bounded by the credit of their service.
      */
     public void onSubmit(final List<OutgoingMessage> messages, final long nowNs, final Effects<HolderEffect> out) {
-        messages.forEach(sendQueue::add);
         if (ring != null) {
             ring.loneSenderWatch.onSubmit(messages.size(), nowNs);
+            if (sendQueue.isEmpty()) {
+                ring.hintWatch.onSubmit(nowNs);
+            }
         }
+        messages.forEach(sendQueue::add);
         wakeRing(nowNs, out);
+        if (mayRestElsewhere() && messages.stream().anyMatch(message -> message.hint() == TokenHint.DISKS_SYNC)) {
+            ring.isTokenAskedFor = true;
+            askForToken(out);
+        }
+    }
+
+    private boolean mayRestElsewhere() {
+        return ring != null
+                && ring.isSynchronised
+                && !ring.isTokenAskedFor
+                && !ring.isLastSender
+                && ring.idleWatch.quietRotations() >= HintWatch.QUIET_ROTATIONS;
     }
 
     /**

@@ -44,6 +44,8 @@ final class TokenVisit {
         noteArrival();
         final boolean isToBeHeld = isToBeHeld();
         final boolean isAlone = ring.isLastSender && isUndisturbed();
+        final boolean isHinted =
+                token.aru() == token.seq() && ring.hintWatch.onAllReceived(ring.idleWatch.quietRotations(), nowNs);
         final int backlog = backlogFrames();
         final List<RegularMessage> originated = originate(
                 ring.flowControl.allowed(token, backlog) - arrival.retransmitted(), backlog, arrival.retransmitted());
@@ -54,8 +56,14 @@ final class TokenVisit {
                 originated.size() + arrival.retransmitted(),
                 backlog,
                 holder.isThrottling && ring.isSynchronised);
-        final long keptNs =
-                isToBeHeld && originated.isEmpty() ? settings.timers().holdNs() : keptForNextNs(isAlone, originated);
+        final long keptNs;
+        if (isToBeHeld && originated.isEmpty()) {
+            keptNs = settings.timers().holdNs();
+        } else if (isHinted && isAlone && backlog == 0) {
+            keptNs = LoneSenderWatch.LONGEST_NS;
+        } else {
+            keptNs = keptForNextNs(isAlone, originated);
+        }
         send(draft, originated, keptNs);
     }
 
@@ -73,6 +81,7 @@ final class TokenVisit {
     private void send(final OrfToken.Draft draft, final List<RegularMessage> originated, final long keptNs) {
         final int seq = token.seq() + originated.size();
         if (!originated.isEmpty()) {
+            ring.hintWatch.onSent(holder.sendQueue.takeHint(), ring.isLastSender);
             ring.noteOriginated(seq);
         }
         // Our new frames do not cross the network: we have everything up to them if we had everything before them.

@@ -109,6 +109,14 @@ final class HolderDriver {
         steps();
     }
 
+    List<String> submit(final TokenHint hint) {
+        holder.onSubmit(
+                List.of(new OutgoingMessage(ServiceId.CPG, Guarantee.SAFE, new byte[0], new byte[1], hint)),
+                nowNs,
+                out);
+        return steps();
+    }
+
     /** Submits messages that each fill a frame. */
     void submitFrames(final int count) {
         for (int i = 0; i < count; i++) {
