@@ -9,6 +9,9 @@ import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
 import io.totemic.systemtests.member.MapMemberCommand;
 import io.totemic.systemtests.member.MemberCommand;
+import io.totemic.systemtests.outages.OutageMemberCommand;
+import io.totemic.systemtests.outages.OutagesScenario;
+import io.totemic.systemtests.outages.SteadyScenario;
 import io.totemic.systemtests.people.PeopleScenario;
 import io.totemic.systemtests.people.StateUpgradeScenario;
 import picocli.CommandLine;
@@ -34,6 +37,7 @@ import picocli.CommandLine.Command;
             LossScenario.class,
             MapFaultsScenario.class,
             NetworksScenario.class,
+            OutagesScenario.class,
             PauseScenario.class,
             PeopleScenario.class,
             QuorumScenario.class,
@@ -44,11 +48,13 @@ import picocli.CommandLine.Command;
             SoakScenario.class,
             StallScenario.class,
             StateUpgradeScenario.class,
+            SteadyScenario.class,
             SubscriberScenario.class,
             TakeoverScenario.class,
             UpgradeScenario.class,
             MemberCommand.class,
             MapMemberCommand.class,
+            OutageMemberCommand.class,
             CountingMemberCommand.class
         })
 public final class SystemTests implements Runnable {

@@ -59,7 +59,10 @@ final class SlowScenariosTest {
                 "links",
                 "links --mode active",
                 "networks --seconds 20",
+                "outages --columns SILENCE,DEFAULTS --repeats 3",
                 "people",
+                "steady --idle 0.5 --saturated 0.5 --transfers 0.5",
+                "upgrade-state --from d4f8d159 --cuts",
                 "takeover --kills 6 --silent 2 --restarts 3 --partitions 3",
                 "takeover --short --kills 0 --silent 2 --restarts 0 --partitions 0"
             })

@@ -141,6 +141,13 @@ public final class Namespaces implements Hosts {
         }
     }
 
+    /** Lets the switch drop all that two nodes send to each other, or ends that. */
+    public void setApart(final int node, final int other, final boolean isApart) {
+        for (final int each : List.of(node, other)) {
+            inSwitch("link set p%d type bridge_slave isolated %s", each, isApart ? "on" : "off");
+        }
+    }
+
     private static String bridge(final int link) {
         return link == 0 ? "br0" : "net" + link;
     }

@@ -15,6 +15,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.CorosyncConf;
+import io.totemic.systemtests.outages.LockHolder;
 import java.io.File;
 import java.time.Duration;
 import java.util.TreeSet;
@@ -27,7 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A child of a scenario with a durable map and a lock table. It uses only the released API, so that it runs on the jars
- * of other builds too. Each command is answered by a line {@code SAID ...}.
+ * of other builds too. Its own commands are answered by a line {@code SAID ...}.
  */
 public final class Application {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -57,7 +58,14 @@ public final class Application {
                 System.err);
         try {
             final Application application = new Application(new File(arguments[0]));
-            Child.obey(words -> Child.report("SAID " + application.answer(words).replace('\n', ' ')));
+            final LockHolder holder = new LockHolder(application.locks);
+            Child.obey(words -> {
+                switch (words[0]) {
+                    case "HOLD" -> holder.hold(words[1]);
+                    case "INHERIT" -> holder.inherit(words[1]);
+                    default -> Child.report("SAID " + application.answer(words).replace('\n', ' '));
+                }
+            });
         } catch (final CompletionException refused) {
             System.err.println(refused.getCause().getMessage());
         }

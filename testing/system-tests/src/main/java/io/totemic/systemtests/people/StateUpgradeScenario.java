@@ -13,13 +13,16 @@ import io.totemic.replicated.Place;
 import io.totemic.storage.LivesFile;
 import io.totemic.systemtests.Build;
 import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
+import io.totemic.systemtests.outages.ContestedLock;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -48,6 +51,11 @@ public final class StateUpgradeScenario extends Scenario {
             description = "Where the other build is made and kept; by default in a temporary directory.")
     private Path builds;
 
+    @Option(
+            names = "--cuts",
+            description = "In each step, cut off the holder of a lock: one of each build. Needs root and ip.")
+    private boolean hasCuts;
+
     @Override
     protected String title() {
         return "Upgrade of a durable map and locks from " + commit;
@@ -55,7 +63,11 @@ public final class StateUpgradeScenario extends Scenario {
 
     @Override
     protected void run() throws Exception {
-        try (Site site = new Site(Hosts.LOOPBACK, report(), options)) {
+        if (hasCuts) {
+            Namespaces.requirePossible();
+        }
+        try (Hosts hosts = hasCuts ? new Namespaces("totemic-upgrade", NODES.size()) : Hosts.LOOPBACK;
+                Site site = new Site(hosts, report(), options)) {
             final Path home = Build.homeOf(
                     commit,
                     builds == null
@@ -78,16 +90,48 @@ public final class StateUpgradeScenario extends Scenario {
             // As long as the others have the other build, a node can go back.
             replace(site, 1, current);
             replace(site, 1, other);
+            cutHolders(hosts, site, 0);
             for (final int node : NODES) {
                 site.stop(node, END_LIMIT_S);
                 killDuringMigration(site, node, current);
                 start(site, node, current);
+                cutHolders(hosts, site, node);
             }
             claimOneIdentity(site);
             site.killAll();
             site.startApplications(1, 2, 3);
             claimNothingLost(site);
             claimOneHolder(site);
+        }
+    }
+
+    /**
+     * The first {@code upgraded} nodes have the current build. Cuts once for each pair of builds of holder and heir.
+     */
+    private void cutHolders(final Hosts hosts, final Site site, final int upgraded) throws InterruptedException {
+        if (!(hosts instanceof Namespaces network)) {
+            return;
+        }
+        final Set<String> pairs = new HashSet<>();
+        for (final int holder : NODES) {
+            final int heir = holder % NODES.size() + 1;
+            final String pair = (holder <= upgraded ? "new" : "old") + " to " + (heir <= upgraded ? "new" : "old");
+            if (!pairs.add(pair)) {
+                continue;
+            }
+            final ContestedLock lock = ContestedLock.between(site.process(holder), site.process(heir));
+            final long cutNs = System.nanoTime();
+            network.cutOff(List.of(holder));
+            final long movedNs = lock.awaitMoveNs();
+            network.heal();
+            report().claim(
+                            lock.awaitMarginNs() > 0 && lock.hasTokenGrown(),
+                            "%d upgraded, %s build: the lock moved after %.1f s, %.1f s after it was last held",
+                            upgraded,
+                            pair,
+                            (movedNs - cutNs) / 1e9,
+                            lock.awaitMarginNs() / 1e9);
+            awaitWork(site);
         }
     }
 

@@ -1,0 +1,95 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.outages;
+
+import io.totemic.systemtests.harness.Commands;
+import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.ScenarioFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Three servers of etcd at its defaults, without TLS. The victim is always the leader. */
+final class EtcdService extends Service {
+    private static final int CLIENT_PORT = 2379;
+    private static final int PEER_PORT = 2380;
+
+    private final Hosts hosts;
+    private final Map<Integer, NodeProcess> clients = new TreeMap<>();
+
+    EtcdService(final Hosts hosts, final boolean isKept) {
+        super(isKept);
+        this.hosts = hosts;
+    }
+
+    static void requireInstalled() throws InterruptedException {
+        ScenarioFailure.unless(
+                Commands.status(List.of("etcd", "--version")) == 0,
+                "the column ETCD needs Debian's package etcd-server");
+    }
+
+    @Override
+    public NodeProcess startNode(final int node) {
+        clients.computeIfAbsent(
+                node,
+                each -> new NodeProcess(
+                        node,
+                        on(node, Commands.java(EtcdClient.class.getName(), url(node, CLIENT_PORT))),
+                        directory()));
+        return start(
+                node,
+                on(
+                        node,
+                        List.of(
+                                "setpriv",
+                                "--pdeathsig=KILL",
+                                "etcd",
+                                "--name=n" + node,
+                                "--listen-peer-urls=" + url(node, PEER_PORT),
+                                "--initial-advertise-peer-urls=" + url(node, PEER_PORT),
+                                "--listen-client-urls=" + url(node, CLIENT_PORT),
+                                "--advertise-client-urls=" + url(node, CLIENT_PORT),
+                                "--initial-cluster="
+                                        + nodes(NODES).stream()
+                                                .map(each -> "n" + each + "=" + url(each, PEER_PORT))
+                                                .collect(Collectors.joining(",")))));
+    }
+
+    private List<String> on(final int node, final List<String> command) {
+        return Stream.concat(hosts.in(node).stream(), command.stream()).toList();
+    }
+
+    private String url(final int node, final int port) {
+        return "http://" + hosts.address(node) + ":" + port;
+    }
+
+    @Override
+    NodeProcess client(final int node) {
+        return clients.get(node);
+    }
+
+    @Override
+    int victim(final int trial) throws InterruptedException {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_S);
+        for (int node = 1; System.nanoTime() - endNs < 0; node = node % NODES + 1) {
+            if (Boolean.parseBoolean(client(node).ask("ROLE", "LEADS").text(0))) {
+                return node;
+            }
+        }
+        throw new ScenarioFailure("etcd has no leader");
+    }
+
+    @Override
+    public void close() {
+        clients.values().forEach(NodeProcess::beginToKill);
+        // A leader that is asked to end waits for a successor.
+        processes().forEach(NodeProcess::beginToKill);
+        super.close();
+    }
+}

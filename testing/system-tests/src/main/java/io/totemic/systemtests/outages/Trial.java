@@ -1,0 +1,131 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.outages;
+
+import io.totemic.systemtests.harness.Namespaces;
+import io.totemic.systemtests.harness.NodeProcess;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/** One fault and its repair, as a writer on a healthy host sees them. */
+final class Trial {
+    /** A pause takes so long, and a broken link at least: longer than etcd's election timeout can be. */
+    private static final long BRIEF_FAULT_MS = 2_000;
+
+    /** So many writes show that the service works. */
+    private static final int CALM_WRITES = 30;
+
+    /**
+     * Times in seconds.
+     *
+     * @param gapS the longest time without a confirmed write, until the repair; for a pause, until all nodes write
+     * @param repairGapS the same from the repair until all nodes write
+     * @param lockS until the victim's lock was granted elsewhere, if it had one
+     * @param singletonStops on the nodes that the fault did not touch
+     */
+    record Result(
+            Fault fault,
+            int victim,
+            double gapS,
+            double repairGapS,
+            OptionalDouble lockS,
+            boolean isOneHolder,
+            int singletonStops) {}
+
+    private final Namespaces hosts;
+    private final Service service;
+    private final Fault fault;
+    private int victim;
+    private int observer;
+    private int third;
+
+    Trial(final Namespaces hosts, final Service service, final Fault fault) {
+        this.hosts = hosts;
+        this.service = service;
+        this.fault = fault;
+    }
+
+    Result run(final int number) throws InterruptedException {
+        chooseNodes(number);
+        final ContestedLock lock = fault.movesLocks() && service instanceof TotemicService
+                ? ContestedLock.between(service.client(victim), service.client(observer))
+                : null;
+        final int stopsBefore = singletonStops();
+
+        final long beganNs = System.nanoTime();
+        setFault(true);
+        if (!fault.movesLocks()) {
+            Thread.sleep(BRIEF_FAULT_MS);
+        }
+        if (fault != Fault.PAUSE) {
+            awaitWrites();
+        }
+        final OptionalDouble lockS =
+                lock == null ? OptionalDouble.empty() : OptionalDouble.of((lock.awaitMoveNs() - beganNs) / 1e9);
+
+        final long repairedNs = System.nanoTime();
+        setFault(false);
+        service.awaitWhole(observer);
+        awaitWrites();
+        final long endedNs = System.nanoTime();
+        return new Result(
+                fault,
+                victim,
+                gapS(beganNs, fault == Fault.PAUSE ? endedNs : repairedNs),
+                gapS(repairedNs, endedNs),
+                lockS,
+                lock == null || (lock.hasTokenGrown() && (fault == Fault.KILL || lock.awaitMarginNs() > 0)),
+                singletonStops() - stopsBefore);
+    }
+
+    private void chooseNodes(final int number) throws InterruptedException {
+        // An election may follow the last repair.
+        do {
+            victim = service.victim(number);
+            final int next = victim % Service.NODES + 1;
+            final int previous = next % Service.NODES + 1;
+            observer = number % 2 == 0 ? next : previous;
+            third = number % 2 == 0 ? previous : next;
+            service.awaitWhole(observer);
+            awaitWrites();
+        } while (victim != service.victim(number));
+    }
+
+    private void setFault(final boolean isOn) throws InterruptedException {
+        switch (fault) {
+            case KILL -> {
+                if (isOn) {
+                    service.kill(victim);
+                } else {
+                    service.startNode(victim);
+                }
+            }
+            case CABLE -> hosts.setCut(0, victim, Namespaces.Cut.CARRIER, isOn);
+            case FREEZE, PAUSE -> service.process(victim).signal(isOn ? "STOP" : "CONT");
+            case LINK -> hosts.setApart(victim, third, isOn);
+        }
+    }
+
+    private void awaitWrites() throws InterruptedException {
+        final NodeProcess client = service.client(observer);
+        client.await(LightWriter.WROTE, client.count(LightWriter.WROTE) + CALM_WRITES, Service.LIMIT_S);
+    }
+
+    private double gapS(final long fromNs, final long toNs) {
+        return LightWriter.longestGapNs(
+                        service.client(observer).reported(LightWriter.WROTE).stream()
+                                .mapToLong(line -> line.number(0)),
+                        fromNs,
+                        toNs)
+                / 1e9;
+    }
+
+    /** A ring must leave out one end of a broken link, and may choose either. */
+    private int singletonStops() {
+        return (fault == Fault.LINK ? IntStream.of(observer) : IntStream.of(observer, third))
+                .map(node -> service.client(node).count(OutageMemberCommand.SINGLETON_STOPPED))
+                .sum();
+    }
+}
