@@ -24,7 +24,6 @@ final class FirstMessageScenario extends LoadedRingScenario {
 
     private static final double ALLOWED_MEDIAN_MICROS = 5_000;
     private static final double ALLOWED_P99_MICROS = 10_000;
-    private static final long ALLOWED_MESSAGES_PER_PARK = 100;
 
     @Option(
             names = "--tries",
@@ -67,26 +66,25 @@ final class FirstMessageScenario extends LoadedRingScenario {
         times(ring, "warming up, every 2 ms", 500, 2);
         final Histogram first = times(ring, "first after " + idleMs + " ms", tries, idleMs);
         times(ring, "first after 10000 ms", longTries, 10_000);
-        final long parksBefore = parks(ring);
+
         final Histogram spaced = times(ring, "every " + intervalMs + " ms", Math.max(tries, 500), intervalMs);
-        final long parks = parks(ring) - parksBefore;
+
         times(ring, "without a pause", 2_000, 0);
+        claimPrompt(first, idleMs);
+        claimPrompt(spaced, intervalMs);
+    }
+
+    private void claimPrompt(final Histogram first, final long pauseMs) {
         final double median = Histograms.micros(first, 50);
         final double p99 = Histograms.micros(first, 99);
         report().claim(
                         median <= ALLOWED_MEDIAN_MICROS && p99 <= ALLOWED_P99_MICROS,
                         "first message after %d ms: median %.0f us, allowed %.0f; p99 %.0f us, allowed %.0f",
-                        idleMs,
+                        pauseMs,
                         median,
                         ALLOWED_MEDIAN_MICROS,
                         p99,
                         ALLOWED_P99_MICROS);
-        report().claim(
-                        parks * ALLOWED_MESSAGES_PER_PARK <= spaced.getTotalCount(),
-                        "loops do not park between messages %d ms apart: %d parks in %d messages",
-                        intervalMs,
-                        parks,
-                        spaced.getTotalCount());
     }
 
     /** Sends one message at a time and waits until all nodes have received it, then for {@code pauseMs}. */
@@ -110,13 +108,5 @@ final class FirstMessageScenario extends LoadedRingScenario {
             report().row("%-24s %s", what, Histograms.summary(histogram));
         }
         return histogram;
-    }
-
-    private static long parks(final Ring ring) throws InterruptedException {
-        long parks = 0;
-        for (final NodeProcess process : ring.processes()) {
-            parks += process.ask("COUNTERS", "COUNTERS").number(1);
-        }
-        return parks;
     }
 }

@@ -76,7 +76,9 @@ final class FullHeapScenario extends Scenario {
             ring.kill(FILLED);
             ring.awaitMembers();
             traffic.claimDelivered();
-            traffic.claimNoFaults();
+            traffic.claimNoFaults(ring.lives().stream()
+                    .filter(life -> life.log().stream().anyMatch(line -> line.contains("Java heap space")))
+                    .toList());
             traffic.claimSameBetweenRings();
         }
     }

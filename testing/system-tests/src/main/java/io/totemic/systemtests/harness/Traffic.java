@@ -180,10 +180,18 @@ public final class Traffic {
 
     /** Claims that no life of any node lost a message, received one twice or too late, or had one refused. */
     public void claimNoFaults() {
+        claimNoFaults(List.of());
+    }
+
+    /** The same, where the nodes of some processes have failed: they refuse messages from then on. */
+    public void claimNoFaults(final List<NodeProcess> failed) {
         final List<String> faults = new ArrayList<>();
         for (final NodeProcess process : ring.lives()) {
             for (final String word : List.of("FAULT", "WRITER-FAILED")) {
-                process.reported(word).forEach(line -> faults.add("node " + process.node() + " " + line));
+                process.reported(word).stream()
+                        .filter(line ->
+                                !(failed.contains(process) && line.fields().contains("NotMember[]")))
+                        .forEach(line -> faults.add("node " + process.node() + " " + line));
             }
         }
         report.claim(
