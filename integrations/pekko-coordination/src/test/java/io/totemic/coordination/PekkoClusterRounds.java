@@ -60,7 +60,10 @@ final class PekkoClusterRounds {
     }
 
     private final Random random = new Random(SEED);
-    private final List<String> bystanders = new ArrayList<>();
+    /** A node that ended although it was not disturbed. */
+    private record Bystander(int node, int round, Fault fault) {}
+
+    private final List<Bystander> bystanders = new ArrayList<>();
 
     @TempDir
     Path directory;
@@ -75,7 +78,9 @@ final class PekkoClusterRounds {
     @Test
     void shouldLoseOnlyTheMinorityWithLeaseMajority() throws SocketException {
         run("five-nodes-lease-majority");
-        LOG.info("ended although they were not disturbed: {}", bystanders);
+        assertThat(bystanders)
+                .as("ended although they were not disturbed")
+                .allMatch(bystander -> bystander.fault() == Fault.STARVED_NODE);
     }
 
     private void run(final String configuration) throws SocketException {
@@ -103,7 +108,7 @@ final class PekkoClusterRounds {
         assertThat(ended).as("ended in round " + round).hasSizeLessThanOrEqualTo(2);
         ended.stream()
                 .filter(each -> !victims.contains(each))
-                .forEach(each -> bystanders.add("node " + each + " in round " + round));
+                .forEach(each -> bystanders.add(new Bystander(each.number(), round, fault)));
         cluster.restartEnded();
         settle(cluster);
         assertThat(cluster.without(cluster.running()))

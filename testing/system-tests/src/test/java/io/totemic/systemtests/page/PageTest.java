@@ -57,10 +57,7 @@ final class PageTest {
                     .max()
                     .orElseThrow();
             final long lateMs = browser.evaluate("window.noticedMs").asLong() - changedMs;
-            System.out.println("the page showed the new ring after " + lateMs + " ms");
-            if (Boolean.getBoolean("totemic.timeLimits")) {
-                assertThat(lateMs).isLessThan(1000);
-            }
+            assertThat(lateMs).as("ms until the page showed the new ring").isLessThan(1000);
             assertThat(browser.evaluate("document.querySelector('[data-node=\"3\"]').classList.contains('absent')")
                             .asBoolean())
                     .isTrue();
