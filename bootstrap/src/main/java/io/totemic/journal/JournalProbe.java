@@ -16,14 +16,12 @@ import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.RingProbe;
 import io.totemic.totem.loop.Pause;
-import io.totemic.totem.reload.core.Reading;
-import io.totemic.totem.reload.core.ReloadId;
 
-/** Writes a journal of what another probe sees too, and measures it. */
+/** Writes a journal of what happens on the ring, and measures it. */
 public final class JournalProbe implements RingProbe {
 
     private final NodeJournal journal;
-    private final RingProbe next;
+
     private NodeSet members = NodeSet.EMPTY;
 
     /** Why the node looks for a new ring; null if it has one. */
@@ -31,10 +29,9 @@ public final class JournalProbe implements RingProbe {
 
     private Boolean isQuorate;
 
-    /** A probe that passes everything on to {@code next}. */
-    public JournalProbe(final NodeJournal journal, final RingProbe next) {
+    /** A probe that writes to {@code journal}. */
+    public JournalProbe(final NodeJournal journal) {
         this.journal = journal;
-        this.next = next;
     }
 
     @Override
@@ -44,7 +41,6 @@ public final class JournalProbe implements RingProbe {
             cause = step.input();
         }
         journal.meter().stepped(step);
-        next.stepped(step);
     }
 
     private static String words(final MembershipInput input) {
@@ -77,7 +73,6 @@ public final class JournalProbe implements RingProbe {
             members = regular.members();
             cause = null;
         }
-        next.configurationDelivered(configuration);
     }
 
     @Override
@@ -88,68 +83,36 @@ public final class JournalProbe implements RingProbe {
             journal.add(
                     new NodeEvent.QuorumChanged(isQuorate, status.explanation().sentence()));
         }
-        next.decided(status);
     }
 
     @Override
     public void quarantined(final NodeId node, final long holdNs) {
         journal.add(new NodeEvent.Quarantined(node, holdNs));
-        next.quarantined(node, holdNs);
     }
 
     @Override
     public void paused(final Pause pause) {
         journal.addPause(pause.lengthNs());
         journal.meter().paused(pause.lengthNs(), pause.gcNs());
-        next.paused(pause);
     }
 
     @Override
     public void tokenLate(final long lateNs) {
         journal.addLateToken(lateNs);
-        next.tokenLate(lateNs);
-    }
-
-    @Override
-    public void timed(final long tokenNs, final long leaseNs) {
-        next.timed(tokenNs, leaseNs);
     }
 
     @Override
     public void originated(final RegularMessage frame) {
         journal.meter().originated(frame);
-        next.originated(frame);
-    }
-
-    @Override
-    public void held(final RegularMessage frame) {
-        next.held(frame);
     }
 
     @Override
     public void delivered(final RegularMessage frame) {
         journal.meter().delivered(frame);
-        next.delivered(frame);
-    }
-
-    @Override
-    public void queued(final int frames, final int capacity) {
-        next.queued(frames, capacity);
     }
 
     @Override
     public void tokenAccepted(final OrfToken token) {
         journal.meter().tokenAccepted(token);
-        next.tokenAccepted(token);
-    }
-
-    @Override
-    public void fileRead(final ReloadId reload, final Reading reading) {
-        next.fileRead(reload, reading);
-    }
-
-    @Override
-    public void reloaded(final ReloadId reload, final NodeSet together) {
-        next.reloaded(reload, together);
     }
 }

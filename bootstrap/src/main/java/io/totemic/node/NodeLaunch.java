@@ -13,6 +13,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
+import io.totemic.journal.ProbePair;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.storage.StateDirectory;
@@ -91,7 +92,7 @@ record NodeLaunch(
                 loop::detach,
                 onLoop,
                 loop.atEndOfTurn(callbacks),
-                new JournalProbe(journal, probe));
+                new ProbePair(probe, new JournalProbe(journal)));
         final CompletionStage<Done> ended = terminated;
         ended.whenComplete((done, failure) -> {
             if (failure != null && !NonFatal.apply(failure)) {

@@ -17,7 +17,6 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
-import io.totemic.totem.RingProbe;
 import io.totemic.totem.loop.Pause;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +32,7 @@ final class NodeJournalTest {
 
     private final AtomicLong nowMs = new AtomicLong(1_000);
     private final NodeJournal journal = new NodeJournal(nowMs::get);
-    private final JournalProbe probe = new JournalProbe(journal, RingProbe.NONE);
+    private final JournalProbe probe = new JournalProbe(journal);
 
     @Test
     void shouldTellWhyARingEndedAndWhoIsPresentSinceWhen() {

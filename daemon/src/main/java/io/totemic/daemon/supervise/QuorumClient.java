@@ -6,54 +6,59 @@ package io.totemic.daemon.supervise;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.management.status.NodeQuestion;
 import io.totemic.supervision.core.QuorumAnswer;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
+import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 
 /** Asks a node for its quorum: {@code GET /cluster/quorum}. */
 final class QuorumClient {
 
     private static final long TIMEOUT_MS = 500;
-    private static final int OK = 200;
+    private static final QuorumAnswer NO_ANSWER = QuorumAnswer.unknown("the node does not answer");
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ObjectMapper json = new ObjectMapper();
-    private final HttpRequest request;
+    private final String node;
+    private final Executor threads = Executors.newCachedThreadPool(task -> {
+        final Thread thread = new Thread(task, "quorum-client");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     /** @param node host and port */
     QuorumClient(final String node) {
-        request = HttpRequest.newBuilder(URI.create("http://" + node + "/cluster/quorum"))
-                .timeout(Duration.ofMillis(TIMEOUT_MS))
-                .build();
+        this.node = node;
     }
 
     /** The answer of the node. The stage never fails. */
     CompletionStage<QuorumAnswer> ask() {
-        final CompletableFuture<HttpResponse<byte[]>> response =
-                client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray());
-        // The timeout of the request ends with the headers, this one with the body.
-        return response.copy()
-                .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .thenApply(this::read)
-                .exceptionally(failure -> {
-                    response.cancel(true);
-                    return answerOf(failure);
-                });
+        final Socket socket = new Socket();
+        return CompletableFuture.supplyAsync(() -> ask(socket), threads)
+                .completeOnTimeout(NO_ANSWER, TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .whenComplete((answer, failure) -> CloseHelper.quietClose(socket));
     }
 
-    private QuorumAnswer read(final HttpResponse<byte[]> response) {
-        if (response.statusCode() != OK) {
-            return QuorumAnswer.unknown("the node answers with HTTP status " + response.statusCode());
+    private QuorumAnswer ask(final Socket socket) {
+        try {
+            return read(NodeQuestion.ask(socket, node, "/cluster/quorum"));
+        } catch (final ConnectException refused) {
+            // Nobody listens, so the node has ended, and the others may already be quorate without it.
+            return QuorumAnswer.lost("the node is not running");
+        } catch (final IOException | RuntimeException failure) {
+            return NO_ANSWER;
+        }
+    }
+
+    private QuorumAnswer read(final NodeQuestion.Answer response) {
+        if (!response.isSuccess()) {
+            return QuorumAnswer.unknown("the node answers with HTTP status " + response.status());
         }
         final JsonNode answer;
         try {
@@ -73,13 +78,5 @@ final class QuorumClient {
                 QuorumAnswer.lost(answer.path("verdict").path("explanation").asText("the node is not quorate"));
             default -> QuorumAnswer.unknown("the answer has no known state of quorum: '" + state + "'");
         };
-    }
-
-    private static QuorumAnswer answerOf(final Throwable failure) {
-        final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        // Nobody listens, so the node has ended, and the others may already be quorate without it.
-        return cause instanceof ConnectException
-                ? QuorumAnswer.lost("the node is not running")
-                : QuorumAnswer.unknown("the node does not answer");
     }
 }

@@ -45,6 +45,12 @@ public final class NodeQuestion {
             return body;
         }
 
+        /** The code in the status line. */
+        public String status() {
+            final String[] words = headers.split("\\s", 3);
+            return words.length > 1 ? words[1] : "";
+        }
+
         /** The value of a header; empty if there is none. */
         String header(final String name) {
             final int begin = headers.indexOf(name);
@@ -82,7 +88,7 @@ public final class NodeQuestion {
     }
 
     /** Like the other method, with a socket that is not connected yet, and is closed afterwards. */
-    static Answer ask(final Socket socket, final String node, final String path) throws IOException {
+    public static Answer ask(final Socket socket, final String node, final String path) throws IOException {
         try (socket) {
             socket.setSoTimeout(TIMEOUT_MS);
             socket.connect(new InetSocketAddress(node.substring(0, node.lastIndexOf(':')), port(node)), TIMEOUT_MS);

@@ -12,7 +12,6 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
-import io.totemic.totem.RingProbe;
 import org.junit.jupiter.api.Test;
 
 final class RateHistoryTest {
@@ -21,7 +20,7 @@ final class RateHistoryTest {
     private static final long SECOND_NS = 1_000_000_000;
 
     private final NodeJournal journal = new NodeJournal();
-    private final JournalProbe probe = new JournalProbe(journal, RingProbe.NONE);
+    private final JournalProbe probe = new JournalProbe(journal);
     private final RateHistory history = new RateHistory(journal.meter());
 
     @Test

@@ -15,7 +15,6 @@ import io.totemic.protocol.QuorumExplanation.Rule;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
-import io.totemic.totem.RingProbe;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -90,7 +89,7 @@ class QuorumNewsTest {
     @Test
     void shouldListANodeThatWasAwayBetweenTwoDecisionsAsLeftAndJoined() {
         final NodeJournal journal = new NodeJournal();
-        final JournalProbe probe = new JournalProbe(journal, RingProbe.NONE);
+        final JournalProbe probe = new JournalProbe(journal);
         final NodeSet all = NodeSet.of(NODE_1, NODE_2, NODE_3);
         probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 4), all, all));
         probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2)));

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.daemon;
+package io.totemic.journal;
 
 import io.totemic.NodeProbe;
 import io.totemic.membership.core.MembershipStep;
@@ -13,6 +13,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.totem.RingProbe;
 import io.totemic.totem.loop.Pause;
 import io.totemic.totem.reload.core.Reading;
 import io.totemic.totem.reload.core.ReloadId;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Two probes on one node. Only the first one observes group members. */
-record ProbePair(NodeProbe first, NodeProbe second) implements NodeProbe {
+public record ProbePair(NodeProbe first, RingProbe second) implements NodeProbe {
 
     @Override
     public void stepped(final MembershipStep step) {
