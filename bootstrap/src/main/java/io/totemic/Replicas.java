@@ -80,12 +80,17 @@ public final class Replicas {
     @InternalApi
     public record Inspection(Status status, Optional<Boolean> isDurable, Content content) {}
 
+    /** What a replica has received because it lagged behind: a snapshot, or the entries that it had missed. */
+    @InternalApi
+    public record CaughtUp(boolean isSnapshot, long bytes) {}
+
     /** The registration of one replica; closed when the replica ends. */
     @InternalApi
     public final class Registration implements AutoCloseable {
         private final long number;
         private final ActorRef<Command> replica;
         private volatile Status status;
+        private volatile CaughtUp caughtUp;
         private volatile Optional<Boolean> isDurable = Optional.empty();
         private volatile Supplier<Content> content = Content.Opaque::new;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
@@ -99,6 +104,11 @@ public final class Replicas {
         /** Updates whether the replica serves, and the reason if it does not. */
         public void status(final boolean isServing, final String reason) {
             status = new Status(status.group(), isServing, reason);
+        }
+
+        /** Notes how the replica has caught up. */
+        public void onCaughtUp(final CaughtUp how) {
+            caughtUp = how;
         }
 
         /** Updates what operators see. */
@@ -136,6 +146,7 @@ public final class Replicas {
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
     private volatile Supplier<PrimaryRule> primaryRule = () -> PrimaryRule.QUORATE;
+    private volatile Executor snapshotThreads;
     private volatile Runnable onMissing = () -> {};
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
@@ -296,6 +307,24 @@ public final class Replicas {
                         status.group().equals(group) && !status.reason().isEmpty())
                 .map(Status::reason)
                 .findFirst();
+    }
+
+    /** How the replica of this group has last caught up; empty if it never had to. */
+    @InternalApi
+    public Optional<CaughtUp> lastCatchUp(final String group) {
+        return Optional.ofNullable(oldestByGroup().get(group)).map(each -> each.caughtUp);
+    }
+
+    /** Sets what encodes and decodes snapshots, so that this takes time in a simulation. */
+    @InternalApi
+    public void snapshotThreads(final Executor threads) {
+        snapshotThreads = threads;
+    }
+
+    /** Empty for the threads that may block in the actor system of the replica. */
+    @InternalApi
+    public Optional<Executor> snapshotThreads() {
+        return Optional.ofNullable(snapshotThreads);
     }
 
     /** What must hear that this node leaves or ends. */

@@ -16,9 +16,12 @@ import io.totemic.map.core.Stored;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.StreamingCodec;
+import io.totemic.replicated.core.ByteSource;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,7 +74,7 @@ final class MapCodecs {
 
     static final PayloadCodec<MapCommand> COMMANDS = codec(MapCodecs::encodeCommand, MapCodecs::decodeCommand);
     static final PayloadCodec<MapResult> RESULTS = codec(MapCodecs::encodeResult, MapCodecs::decodeResult);
-    static final PayloadCodec<MapState> STATES = codec(MapCodecs::encodeState, MapCodecs::decodeState);
+    static final PayloadCodec<MapState> STATES = new States();
 
     private MapCodecs() {}
 
@@ -87,9 +90,7 @@ final class MapCodecs {
             public T decode(final byte[] payload) {
                 final ByteBuffer buffer = ByteBuffer.wrap(payload);
                 try {
-                    if (buffer.get() != FORMAT) {
-                        throw new UnreadableMessageException("its format is " + payload[0] + ", must be 1", null);
-                    }
+                    checkFormat(buffer.get());
                     return decode.apply(buffer);
                 } catch (final BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
                     throw new UnreadableMessageException("these " + payload.length + " bytes are not of a map", e);
@@ -193,27 +194,54 @@ final class MapCodecs {
         };
     }
 
-    private static ByteBuffer encodeState(final MapState state) {
-        long length = Long.BYTES;
-        for (final Map.Entry<Bytes, Stored> entry : state.entries().entrySet()) {
-            length += Integer.BYTES + entry.getKey().length() + lengthOf(entry.getValue());
+    /** Encodes and decodes entry by entry. */
+    private static final class States implements StreamingCodec<MapState> {
+
+        /** Exact, without the header. */
+        @Override
+        public long estimatedBytes(final MapState state) {
+            return state.contentBytes() + (long) state.entries().size() * (Integer.BYTES + STORED_BYTES);
         }
-        final ByteBuffer buffer = allocate(length).putLong(state.tick());
-        state.entries().forEach((key, stored) -> {
-            putBytes(buffer, key);
-            putStored(buffer, stored);
-        });
-        return buffer;
+
+        @Override
+        public ByteSource write(final MapState state) {
+            final Iterator<Map.Entry<Bytes, Stored>> entries =
+                    state.entries().entrySet().iterator();
+            return ByteSource.of(allocate(Long.BYTES).putLong(state.tick()).array())
+                    .followedBy(ByteSource.of(Math.toIntExact(estimatedBytes(state)), () -> bytesOf(entries.next())));
+        }
+
+        private static byte[] bytesOf(final Map.Entry<Bytes, Stored> entry) {
+            final ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(
+                    lengthOf(entry.getValue()) + Integer.BYTES + entry.getKey().length()));
+            putBytes(buffer, entry.getKey());
+            putStored(buffer, entry.getValue());
+            return buffer.array();
+        }
+
+        @Override
+        public MapState read(final ByteSource bytes) {
+            final int length = bytes.remainingBytes();
+            try {
+                checkFormat(bytes.take(1)[0]);
+                final long tick = ByteBuffer.wrap(bytes.take(Long.BYTES)).getLong();
+                final TreeMap<Bytes, Stored> entries = new TreeMap<>();
+                while (bytes.remainingBytes() > 0) {
+                    final Bytes key = Bytes.of(bytes.take(bytes.takeInt()));
+                    final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
+                    entries.put(key, getStored(value, ByteBuffer.wrap(bytes.take(STORED_BYTES - Integer.BYTES))));
+                }
+                return MapState.of(entries, tick);
+            } catch (final BufferUnderflowException | IllegalArgumentException e) {
+                throw new UnreadableMessageException("these " + length + " bytes are not of a map", e);
+            }
+        }
     }
 
-    private static MapState decodeState(final ByteBuffer buffer) {
-        final long tick = buffer.getLong();
-        final TreeMap<Bytes, Stored> entries = new TreeMap<>();
-        while (buffer.hasRemaining()) {
-            final Bytes key = getBytes(buffer);
-            entries.put(key, getStored(buffer));
+    private static void checkFormat(final byte format) {
+        if (format != FORMAT) {
+            throw new UnreadableMessageException("its format is " + format + ", must be 1", null);
         }
-        return MapState.of(entries, tick);
     }
 
     private static long lengthOf(final Stored stored) {
@@ -231,7 +259,10 @@ final class MapCodecs {
     }
 
     private static Stored getStored(final ByteBuffer buffer) {
-        final Bytes value = getBytes(buffer);
+        return getStored(getBytes(buffer), buffer);
+    }
+
+    private static Stored getStored(final Bytes value, final ByteBuffer buffer) {
         final Place version = getVersion(buffer);
         final long endsAtTick = buffer.getLong();
         final boolean isOwned = buffer.get() != 0;

@@ -36,6 +36,7 @@ final class Clients<S, R> {
     private final List<Runnable> replies = new ArrayList<>();
     private long unconfirmedBytes;
     private boolean isDurable;
+    private boolean hasShown;
     private S state;
     private Place place;
 
@@ -50,6 +51,13 @@ final class Clients<S, R> {
 
     Place place() {
         return place;
+    }
+
+    /** Whether clients see another step than at the last call. */
+    boolean takeChange() {
+        final boolean hasChanged = hasShown;
+        hasShown = false;
+        return hasChanged;
     }
 
     /** How much waits for the disks. */
@@ -132,6 +140,7 @@ final class Clients<S, R> {
 
     private void show(final Step<S, R> step) {
         state = step.state;
+        hasShown = true;
         place = step.place;
         answer(step.request, new Done<>(step.result, place), new Done<>(state, place));
     }

@@ -4,9 +4,11 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.PayloadCodec;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.LogTail;
 import io.totemic.replicated.core.Provenance;
 import io.totemic.replicated.core.Recovered;
 import io.totemic.replicated.core.ReplicaSet;
@@ -26,11 +28,12 @@ final class LogReplay<S, C> {
     private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
 
     /** What was found in the file at {@code path}. */
-    record Loaded<S>(S state, Recovered recovered, String path) {}
+    record Loaded<S>(S state, Recovered recovered, LogTail tail, String path) {}
 
     private final String group;
     private final StateMachine<S, C, ?> machine;
     private final ReplicationSettings<S, C> settings;
+    private final LogTail tail;
     private StateLabel label;
     private S state;
     private Version version = Version.UNKNOWN;
@@ -43,6 +46,7 @@ final class LogReplay<S, C> {
         this.machine = machine;
         this.settings = settings;
         state = machine.initialState();
+        tail = new LogTail(settings.chunkBytes());
     }
 
     /**
@@ -107,6 +111,7 @@ final class LogReplay<S, C> {
         return new Loaded<>(
                 state,
                 new Recovered(version, origin, version.isKnown() && label.isAdopted() ? 0 : replicas, set),
+                tail,
                 file.toString());
     }
 
@@ -128,18 +133,27 @@ final class LogReplay<S, C> {
         }
         state = settings.states().decode(snapshot);
         snapshotBytes = snapshot.length;
+        tail.restartAt(version);
+        tail.onStateBytes(snapshotBytes);
     }
 
     private void apply(final LogEntry entry) {
         version = entry.version();
         entries++;
-        final Place place = new Place(version.life(), version.index());
-        if (entry instanceof LogEntry.Executed executed) {
-            state = machine.apply(state, settings.commands().decode(executed.command()), executed.sender(), place)
-                    .state();
-        } else if (entry instanceof LogEntry.Agreed agreed) {
-            state = machine.retain(state, agreed.stayed(), place);
+        tail.add(entry);
+        state = after(entry, state, machine, settings.commands());
+        if (entry instanceof LogEntry.Agreed agreed) {
             replicas = agreed.replicas();
         }
+    }
+
+    /** The state after an entry whose result nobody awaits. */
+    static <S, C> S after(
+            final LogEntry entry, final S state, final StateMachine<S, C, ?> machine, final PayloadCodec<C> commands) {
+        final Place place = entry.version().place();
+        return entry instanceof LogEntry.Executed executed
+                ? machine.apply(state, commands.decode(executed.command()), executed.sender(), place)
+                        .state()
+                : machine.retain(state, ((LogEntry.Agreed) entry).stayed(), place);
     }
 }

@@ -8,6 +8,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
 import io.totemic.inspection.Content;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.core.ByteSource;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -49,8 +50,6 @@ final class RepeatableMachine<S, C, R>
      * @param answer null if it is not known, and for a registration
      */
     record Result<R>(Place client, boolean isKnown, R answer) {}
-
-    private static final int SESSIONS_BYTES = 64 * 1024;
 
     private final StateMachine<S, C, R> machine;
 
@@ -132,15 +131,27 @@ final class RepeatableMachine<S, C, R>
     }
 
     static <S, R> PayloadCodec<Remembered<S, R>> states(final PayloadCodec<S> states, final PayloadCodec<R> results) {
-        return new PayloadCodec<>() {
+        final StreamingCodec<S> wrapped = StreamingCodec.of(states);
+        return new StreamingCodec<>() {
             @Override
-            public byte[] encode(final Remembered<S, R> remembered) {
-                final byte[] state = states.encode(remembered.state());
-                // Large enough for a few sessions, so that a large state is not copied as the stream grows.
-                final ByteArrayOutputStream bytes = new ByteArrayOutputStream(state.length + SESSIONS_BYTES);
+            public long estimatedBytes(final Remembered<S, R> remembered) {
+                return wrapped.estimatedBytes(remembered.state());
+            }
+
+            @Override
+            public ByteSource write(final Remembered<S, R> remembered) {
+                final ByteSource state = wrapped.write(remembered.state());
+                final byte[] length = ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(state.remainingBytes())
+                        .array();
+                return ByteSource.of(length).followedBy(state).followedBy(ByteSource.of(sessionsOf(remembered)));
+            }
+
+            private byte[] sessionsOf(final Remembered<S, R> remembered) {
+                final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
                 final DataOutputStream out = new DataOutputStream(bytes);
                 try {
-                    write(out, state);
+
                     out.writeLong(remembered.answered().commands());
                     for (final Map.Entry<Place, Sessions.Session<R>> entry :
                             remembered.answered().sessions().entrySet()) {
@@ -151,7 +162,7 @@ final class RepeatableMachine<S, C, R>
                         for (final Map.Entry<Long, R> answer :
                                 entry.getValue().answers().entrySet()) {
                             out.writeLong(answer.getKey());
-                            write(out, results.encode(answer.getValue()));
+                            put(out, results.encode(answer.getValue()));
                         }
                     }
                 } catch (final IOException e) {
@@ -161,10 +172,11 @@ final class RepeatableMachine<S, C, R>
             }
 
             @Override
-            public Remembered<S, R> decode(final byte[] payload) {
+            public Remembered<S, R> read(final ByteSource bytes) {
+                final int length = bytes.remainingBytes();
                 try {
-                    final ByteBuffer buffer = ByteBuffer.wrap(payload);
-                    final S state = states.decode(take(buffer, buffer.getInt()));
+                    final S state = wrapped.read(bytes.section(bytes.takeInt()));
+                    final ByteBuffer buffer = ByteBuffer.wrap(bytes.takeRest());
                     final long commands = buffer.getLong();
                     final TreeMap<Place, Sessions.Session<R>> sessions = new TreeMap<>();
                     while (buffer.hasRemaining()) {
@@ -178,13 +190,13 @@ final class RepeatableMachine<S, C, R>
                     }
                     return new Remembered<>(state, new Sessions<>(TreePMap.from(sessions), commands));
                 } catch (final BufferUnderflowException e) {
-                    throw new UnreadableMessageException("a state has " + payload.length + " bytes", e);
+                    throw new UnreadableMessageException("a state has " + length + " bytes", e);
                 }
             }
         };
     }
 
-    private static void write(final DataOutputStream out, final byte[] bytes) throws IOException {
+    private static void put(final DataOutputStream out, final byte[] bytes) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
     }

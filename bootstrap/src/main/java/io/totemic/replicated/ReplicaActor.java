@@ -31,36 +31,34 @@ import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
 import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
-import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
+import io.totemic.replicated.ReplicatedStateMachine.SnapshotStep;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
-import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedStateMachine.WriteAgain;
-import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.LogTail;
 import io.totemic.replicated.core.NewLife;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Standing;
-import io.totemic.replicated.core.Version;
+import io.totemic.replicated.core.StateEffect;
 import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.apache.pekko.Done;
+import org.agrona.LangUtil;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -68,11 +66,8 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** A replica that has joined its group: keeps the state, and applies the effects of {@link Replica}. */
+/** A replica that has joined its group: passes its inputs to {@link Replica}, and applies the effects. */
 final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> implements ReplicaEffect.Handler {
-
-    /** A hand-over that takes longer is logged. */
-    private static final Duration HAND_OVER_REPORTED_AFTER = Duration.ofMillis(500);
 
     private static final Duration WRITTEN_AGAIN_AFTER = Duration.ofSeconds(2);
 
@@ -83,8 +78,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final StartingReplica.Resources resources;
     private final StateMachine<S, C, R> machine;
     private final ReplicationSettings<S, C> settings;
-    private final Duration handOver;
-    private final Reasons reasons;
+    private final HandOver<S, C, R> handOver;
     private final Replica core;
     private final ReplicaReport report;
     private final Effects<ReplicaEffect> effects = new Effects<>();
@@ -95,13 +89,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final PrimaryGate gate;
     private final boolean needsPrimary;
 
-    private final List<CompletableFuture<Done>> awaitingDeparture = new ArrayList<>();
+    private final Snapshots<S> snapshots;
+    private final LocalState<S, C, R> local;
 
     /** Null if this replica stores nothing. */
     private final StateLog<S> log;
 
-    private S state;
-    private byte[] snapshotTaken;
+    private long consumedBytes;
     private boolean hasChanged;
     private boolean isMember;
     private Series series = new Series();
@@ -130,10 +124,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final Replicas replicas = resources.replicas();
         lives = replicas.lives();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
-        handOver = settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver();
+
         final NewLife newLife =
                 settings.newLife() == null ? configured.getEnum(NewLife.class, "new-life") : settings.newLife();
-        reasons = new Reasons(
+        final Reasons reasons = new Reasons(
                 group.name(),
                 replicas.configured(),
                 settings.waitingBytesMax(),
@@ -150,19 +144,32 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         // A durable state is never given up just because some of its replicas are away.
                         settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
                         replicas.configured().size() == 1),
-                stored.number(),
-                stored.ringSeq(),
-                stored.cluster(),
-                loaded == null ? null : loaded.recovered());
+                new Replica.Past(
+                        stored.number(),
+                        stored.ringSeq(),
+                        stored.cluster(),
+                        loaded == null ? null : loaded.recovered(),
+                        loaded == null ? new LogTail(settings.chunkBytes()) : loaded.tail()));
         report = new ReplicaReport(group.name(), core, reasons, resources);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded.path());
-        state = loaded == null ? machine.initialState() : loaded.state();
-        clients = new Clients<>(state, core.version().isKnown() ? placeOf(core.version()) : Place.NONE);
+        clients = new Clients<>(
+                loaded == null ? machine.initialState() : loaded.state(),
+                core.version().place());
+        final ActorRef<Command<S, C, R>> self = context.getSelf();
+        snapshots = new Snapshots<>(
+                settings,
+                replicas.snapshotThreads()
+                        .orElseGet(() -> context.getSystem().dispatchers().lookup(DispatcherSelector.blocking())),
+                (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
+        local = new LocalState<>(machine, settings, clients, snapshots, report, log);
+        handOver = new HandOver<>(
+                timers,
+                settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver(),
+                report);
         needsPrimary = newLife == NewLife.WHEN_QUORATE;
         gate = new PrimaryGate(replicas);
         audience = new Audience<>(context);
         publish();
-        final ActorRef<Command<S, C, R>> self = context.getSelf();
         user = replicas.users().onEnd(() -> self.tell(new NodeEnded<>()));
     }
 
@@ -185,7 +192,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         clients.sendReplies();
         user.close();
         resources.close();
-        completeDeparture();
+        handOver.complete();
         return this;
     }
 
@@ -217,7 +224,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         clients.end(reason);
         clients.sendReplies();
         publish();
-        completeDeparture();
+        handOver.complete();
     }
 
     private void onClient(final Command<S, C, R> message) {
@@ -265,12 +272,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             core.onLifeStored(stored.life(), effects);
         } else if (message instanceof FileWritten<S, C, R> written) {
             onFileWritten(written.written(), written.failure());
+        } else if (message instanceof SnapshotStep<S, C, R> step && step.owner().equals(snapshots)) {
+            onSnapshotStep(step.outcome());
         } else if (message instanceof WriteAgain<S, C, R>) {
             log.resume();
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof HandOverDue<S, C, R> due) {
-            onHandOverDue(due.isOver());
+            handOver.onDue(due.isOver());
         } else if (message instanceof Joined<S, C, R> joined) {
             throw new IllegalStateException("joined group " + joined.group().name() + " twice");
         }
@@ -279,9 +288,22 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         }
     }
 
+    private void onSnapshotStep(final Snapshots.Outcome<S> outcome) {
+        snapshots.onOutcome();
+        if (outcome instanceof Snapshots.Encoded<S> chunk) {
+            core.onChunkEncoded(chunk.round(), chunk.bytes(), chunk.remainingBytes(), effects);
+        } else if (outcome instanceof Snapshots.Decoded<S> decoded) {
+            local.onDecoded(decoded.state());
+            core.onInstalled(effects);
+        } else if (outcome instanceof Snapshots.Failed<S> failed) {
+            LangUtil.rethrowUnchecked(failed.failure());
+        }
+    }
+
     private void onFileWritten(final StateLog.Written written, final Throwable failure) {
         if (failure == null) {
             log.onWritten(written);
+            core.onStateBytes(written.snapshotBytes());
             core.onStored(written.version(), effects);
         } else if (failure instanceof IOException refused) {
             log.onFailed(refused);
@@ -298,26 +320,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (command instanceof Replicas.Export export) {
             onRead(answer -> Backups.answer(export, answer, group.name(), core.version(), settings.states()));
         } else if (command instanceof Replicas.Depart depart) {
-            awaitingDeparture.add(depart.gone());
-            timers.startSingleTimer(new HandOverDue<>(false), HAND_OVER_REPORTED_AFTER);
-            timers.startSingleTimer(new HandOverDue<>(true), handOver);
+            handOver.begin(depart.gone());
             core.onDepart(effects);
         }
-    }
-
-    private void onHandOverDue(final boolean isOver) {
-        if (awaitingDeparture.isEmpty()) {
-            return;
-        }
-        report.onSlowHandOver(handOver, isOver);
-        if (isOver) {
-            completeDeparture();
-        }
-    }
-
-    private void completeDeparture() {
-        awaitingDeparture.forEach(gone -> gone.complete(Done.getInstance()));
-        awaitingDeparture.clear();
     }
 
     /** Answers the client if no request can be taken now. */
@@ -394,7 +399,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 report.updateReadiness();
             }
         }
-        group.consumed(event);
+        consumedBytes += ByteGroup.windowBytesOf(event);
     }
 
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
@@ -420,20 +425,40 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void applyEffects() {
         effects.drainTo(effect -> effect.applyTo(this));
-        if (snapshotTaken != null) {
-            final byte[] snapshot = snapshotTaken;
-            snapshotTaken = null;
-            core.onSnapshotTaken(snapshot, effects);
+        if (local.isReplayDue()) {
+            replay();
             effects.drainTo(effect -> effect.applyTo(this));
         }
-        if (log != null && log.isWriteDue() && ended.isEmpty()) {
-            getContext().pipeToSelf(log.write(state), FileWritten::new);
+        final long stateBytes = snapshots.estimatedBytes(local.state());
+        if (stateBytes > 0) {
+            core.onStateBytes(stateBytes);
         }
-        if (hasChanged) {
+        if (consumedBytes > 0 && !local.isFull()) {
+            group.consumed(consumedBytes);
+            consumedBytes = 0;
+        }
+        if (log != null && log.isWriteDue() && ended.isEmpty()) {
+            getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
+        }
+        if (clients.takeChange() || hasChanged) {
             hasChanged = false;
             publish();
         }
         clients.sendReplies();
+    }
+
+    private void replay() {
+        try {
+            local.runReplay();
+        } catch (final RuntimeException | LinkageError | AssertionError e) {
+            // Otherwise a durable replica would meet the same command at each start.
+            if (!core.onReplayFailed(effects)) {
+                throw e;
+            }
+            report.onReplayFailed(e);
+            return;
+        }
+        core.onReplayed(effects);
     }
 
     private View<S> view() {
@@ -464,111 +489,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     @Override
-    public void apply(final ReplicaEffect.Apply effect) {
-        final Place place = placeOf(effect.version());
-        final StateMachine.Applied<S, R> applied =
-                machine.apply(state, settings.commands().decode(effect.command()), effect.sender(), place);
-        state = applied.state();
-        store(new LogEntry.Executed(effect.version(), effect.sender(), effect.command()));
-        clients.onApplied(
-                state, place, effect.isCertain() ? effect.ownRequest() : 0, applied.result(), effect.command().length);
-        if (!effect.isCertain()) {
-            clients.answer(effect.ownRequest(), new Unknown<>(), new Unknown<>());
-        }
-    }
-
-    private static Place placeOf(final Version version) {
-        return new Place(version.life(), version.index());
-    }
-
-    /** After it was applied, so that a command at which the state machine fails does not fail each start too. */
-    private void store(final LogEntry entry) {
-        if (!clients.isDurable()) {
-            hasChanged = true;
-        } else if (log != null) {
-            log.add(entry);
-        }
-    }
-
-    @Override
-    public void retain(final ReplicaEffect.Retain effect) {
-        if (effect.durableReplicas() > 0) {
-            clients.becomeDurable();
-        }
-        if (clients.isDurable() != settings.isDurable()) {
-            report.onOtherDurability(settings.isDurable());
-        }
-        final Place place = placeOf(effect.version());
-        state = machine.retain(state, effect.stayed(), place);
-        store(new LogEntry.Agreed(effect.version(), effect.durableReplicas(), effect.stayed()));
-        clients.onApplied(state, place, 0, null, 0);
-    }
-
-    @Override
-    public void confirm(final ReplicaEffect.Confirm effect) {
-        clients.confirm(effect.index());
-        hasChanged = true;
-    }
-
-    @Override
-    public void abandon(final ReplicaEffect.Abandon effect) {
-        clients.abandon(refusal(ReplicaEffect.Refusal.RING_CHANGED));
-    }
-
-    @Override
-    public void read(final ReplicaEffect.Read effect) {
-        clients.onRead(effect.ownRequest());
+    public void onState(final StateEffect effect) {
+        local.on(effect);
     }
 
     @Override
     public void refuse(final ReplicaEffect.Refuse effect) {
-        clients.answer(effect.ownRequest(), refusal(effect.refusal()), refusal(effect.refusal()));
-    }
-
-    private <T> Answer<T> refusal(final ReplicaEffect.Refusal refusal) {
-        return switch (refusal) {
-            case NO_CAPACITY, FORGOTTEN, RING_CHANGED -> new TryAgain<>(reasons.of(refusal, core));
-            case NO_PROVIDER -> new Refused<>(Reasons.NO_PROVIDER);
-            case UNKNOWN -> new Unknown<>();
-            case NOT_QUORATE -> new NotQuorate<>();
-        };
-    }
-
-    @Override
-    public void takeSnapshot(final ReplicaEffect.TakeSnapshot effect) {
-        snapshotTaken = settings.states().encode(state);
-    }
-
-    @Override
-    public void installSnapshot(final ReplicaEffect.InstallSnapshot effect) {
-        replaceState(settings.states().decode(effect.snapshot()));
-    }
-
-    @Override
-    public void forget(final ReplicaEffect.Forget effect) {
-        replaceState(machine.initialState());
-    }
-
-    private void replaceState(final S other) {
-        state = other;
-        if (log != null) {
-            log.startOver();
-        }
-    }
-
-    @Override
-    public void relabel(final ReplicaEffect.Relabel effect) {
-        report.onReplicas(effect.set().nodes(), settings.replicas());
-        if (log != null && clients.isDurable()) {
-            log.label(effect.set());
-        }
-    }
-
-    @Override
-    public void keepFile(final ReplicaEffect.KeepFile effect) {
-        if (log != null) {
-            log.keepFile();
-        }
+        clients.answer(effect.ownRequest(), report.answerTo(effect.refusal()), report.answerTo(effect.refusal()));
     }
 
     @Override
@@ -577,8 +504,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         ended = Observation.DESTROYED;
         report.onDestroyed();
         group.leave();
-        state = machine.initialState();
-        clients.hide(state);
+        local.discard();
         getContext()
                 .pipeToSelf(
                         resources.erase(group.name()),
@@ -594,7 +520,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     @Override
     public void disown(final ReplicaEffect.Disown effect) {
         group.leave();
-        clients.hide(machine.initialState());
+        local.discard();
         end(report.onDisowned(effect));
     }
 
@@ -615,7 +541,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void depart(final ReplicaEffect.Depart effect) {
-        completeDeparture();
+        handOver.complete();
     }
 
     @Override

@@ -4,13 +4,21 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.Replicas;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.ReplicatedStateMachine.Unknown;
+import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
 import io.totemic.replicated.core.Standing;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -132,5 +140,30 @@ final class ReplicaReport {
 
     void onDestroyed() {
         REPLICA.warn("{}: destroyed, its state is erased", group);
+    }
+
+    /** What a client is told. */
+    <T> Answer<T> answerTo(final ReplicaEffect.Refusal refusal) {
+        return switch (refusal) {
+            case NO_CAPACITY, FORGOTTEN, RING_CHANGED -> new TryAgain<>(reasons.of(refusal, core));
+            case NO_PROVIDER -> new Refused<>(Reasons.NO_PROVIDER);
+            case UNKNOWN -> new Unknown<>();
+            case NOT_QUORATE -> new NotQuorate<>();
+        };
+    }
+
+    void onSnapshot(final int bytes) {
+        resources.registration().onCaughtUp(new Replicas.CaughtUp(true, bytes));
+        REPLICA.info("{}: received a snapshot of {} bytes", group, bytes);
+    }
+
+    void onReplayed(final List<LogEntry> entries) {
+        final long bytes = entries.stream().mapToLong(LogEntry::sizeBytes).sum();
+        resources.registration().onCaughtUp(new Replicas.CaughtUp(false, bytes));
+        REPLICA.info("{}: received the {} steps that it had missed, {} bytes", group, entries.size(), bytes);
+    }
+
+    void onReplayFailed(final Throwable failure) {
+        REPLICA.warn("{}: a command that it had missed fails here, so it asks for a snapshot", group, failure);
     }
 }

@@ -136,6 +136,8 @@ public final class ReplicatedStateMachine {
 
     record FileWritten<S, C, R>(StateLog.Written written, Throwable failure) implements Command<S, C, R> {}
 
+    record SnapshotStep<S, C, R>(Snapshots<S> owner, Snapshots.Outcome<S> outcome) implements Command<S, C, R> {}
+
     record WriteAgain<S, C, R>() implements Command<S, C, R> {}
 
     record HandOverDue<S, C, R>(boolean isOver) implements Command<S, C, R> {}

@@ -59,7 +59,10 @@ public enum Capability {
     REDUNDANT_LINKS(13),
 
     /** A write to a map can keep the lifetime of the entry that it replaces. */
-    KEPT_LIFETIMES(15);
+    KEPT_LIFETIMES(15),
+
+    /** A replica that lags behind receives the entries that it has missed, instead of the whole state. */
+    LOG_TAILS(16);
 
     private final int number;
 

@@ -77,6 +77,7 @@ final class NodeActors {
                 node.protocolActors().thenApply(this::doors);
         final Replicas replicas = Replicas.of(node.lives(), configured);
         replicas.files().mount(node.replicaFiles());
+        replicas.snapshotThreads(tasks::runBeside);
         if (hasOwnSystem) {
             own = system.create("node-" + self, new Totemic.Setup(self, doors, node.terminated(), replicas));
             tasks.own(node, own);

@@ -32,6 +32,12 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         void failed(SimulatedNode node, String actor, Throwable cause);
     }
 
+    private static final int BESIDE_NS = 200_000;
+    private static final int SLOW_BESIDE_NS = 50_000_000;
+
+    /** One in this many tasks of other threads is slow. */
+    private static final int SLOW_TASKS = 8;
+
     private record Owner(SimulatedNode node, boolean isProtocolActor) {}
 
     private final SimulatedScheduling scheduling;
@@ -77,6 +83,12 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         }
         waiting.add(task);
         return true;
+    }
+
+    /** Runs a task as another thread of the node would: the ring may move on before it is done. */
+    void runBeside(final Runnable task) {
+        final boolean isSlow = scheduling.random().nextInt(SLOW_TASKS) == 0;
+        scheduling.schedule(scheduling.random().nextInt(isSlow ? SLOW_BESIDE_NS : BESIDE_NS), task);
     }
 
     /** Releases the waiting tasks of nodes that are no longer paused. */

@@ -103,6 +103,11 @@ public final class MapState {
         return bytes;
     }
 
+    /** Length of all keys and values. */
+    public long contentBytes() {
+        return bytes - (long) ENTRY_BYTES * entries.size();
+    }
+
     /** Number of ticks so far. */
     public long tick() {
         return tick;

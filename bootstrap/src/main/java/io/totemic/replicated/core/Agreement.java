@@ -88,7 +88,8 @@ final class Agreement {
                         tell.version(),
                         canWitness && tell.isWitnessed(),
                         canStore ? tell.provenance() : Provenance.MEMORY,
-                        tell.counting()));
+                        tell.counting(),
+                        tell.bases()));
         if (canWitness && tell.newLife().compareTo(newLife) < 0) {
             newLife = tell.newLife();
         }
@@ -319,6 +320,15 @@ final class Agreement {
 
     boolean isHeldByAll() {
         return reports.ofChosen().count() == reports.all().size();
+    }
+
+    /** For each member that lacks the chosen state, the versions from which it could replay entries. */
+    List<List<Version>> basesOfLagging() {
+        final Version chosen = chosen();
+        return reports.all().stream()
+                .filter(report -> !report.version().equals(chosen))
+                .map(report -> report.isIntact() ? report.bases() : List.<Version>of())
+                .toList();
     }
 
     /** The member that sends the chosen state to the others. */

@@ -15,6 +15,16 @@ import java.util.List;
 final class Departures {
 
     private final List<GroupMember> leaving = new ArrayList<>();
+    private boolean isDeparting;
+
+    /** This replica itself is about to leave. */
+    void onDeparting() {
+        isDeparting = true;
+    }
+
+    boolean isDeparting() {
+        return isDeparting;
+    }
 
     /** This member is about to leave. */
     void onSaid(final GroupMember member) {

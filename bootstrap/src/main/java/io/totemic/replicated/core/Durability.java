@@ -96,7 +96,7 @@ final class Durability {
     /** What is not confirmed by now may or may not be part of the next state. */
     void onRoundOver(final Effects<ReplicaEffect> out) {
         if (begun != null) {
-            out.add(new ReplicaEffect.Abandon());
+            out.add(new StateEffect.Abandon());
         }
         begun = null;
         stored.clear();
@@ -128,7 +128,7 @@ final class Durability {
             confirmedIndex = index;
             isRestarted = false;
             isOnDisks = true;
-            out.add(new ReplicaEffect.Confirm(index));
+            out.add(new StateEffect.Confirm(index));
         }
         // Not earlier: a life without a state on the same disk means that the state was lost.
         if (!isLifeNoted && (!hasDisk || stored.containsKey(self))) {

@@ -29,4 +29,10 @@ public record Entry(long request, boolean isRead, byte[] command) {
     int bytes() {
         return OVERHEAD_BYTES + command.length;
     }
+
+    ReplicaEffect.Refuse refused(final ReplicaEffect.Refusal refusal) {
+        // A read that is not answered has left no trace.
+        final boolean isHarmless = isRead && refusal == ReplicaEffect.Refusal.UNKNOWN;
+        return new ReplicaEffect.Refuse(request, isHarmless ? ReplicaEffect.Refusal.RING_CHANGED : refusal);
+    }
 }

@@ -15,7 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A step of a state machine as it is stored. Big-endian:
+ * A step of a state machine as it is stored, and sent to a replica that has missed it. Big-endian:
  *
  * <pre>
  * version  life i64, epoch i64, index i64, lineage i64
@@ -33,31 +33,46 @@ public sealed interface LogEntry {
     /** The version of the state after this entry. */
     Version version();
 
+    /** Length of the encoded entry. */
+    int sizeBytes();
+
+    /** Appends the entry to the buffer. */
+    void encode(ByteBuffer buffer);
+
     /** The entry as it is stored. */
-    byte[] encode();
+    default byte[] encode() {
+        final ByteBuffer buffer = ByteBuffer.allocate(sizeBytes());
+        encode(buffer);
+        return buffer.array();
+    }
 
     /** A command was applied. */
     record Executed(Version version, GroupMember sender, byte[] command) implements LogEntry {
         @Override
-        public byte[] encode() {
-            final ByteBuffer buffer =
-                    ByteBuffer.allocate(1 + Version.BYTES + MEMBER_BYTES + Integer.BYTES + command.length);
+        public int sizeBytes() {
+            return 1 + Version.BYTES + MEMBER_BYTES + Integer.BYTES + command.length;
+        }
+
+        @Override
+        public void encode(final ByteBuffer buffer) {
             version.encode(buffer.put((byte) 1));
             put(buffer, sender);
-            return buffer.putInt(command.length).put(command).array();
+            buffer.putInt(command.length).put(command);
         }
     }
 
     /** The members have agreed to continue, as so many replicas. */
     record Agreed(Version version, int replicas, SortedSet<GroupMember> stayed) implements LogEntry {
         @Override
-        public byte[] encode() {
-            final ByteBuffer buffer =
-                    ByteBuffer.allocate(1 + Version.BYTES + 2 * Integer.BYTES + stayed.size() * MEMBER_BYTES);
+        public int sizeBytes() {
+            return 1 + Version.BYTES + 2 * Integer.BYTES + stayed.size() * MEMBER_BYTES;
+        }
+
+        @Override
+        public void encode(final ByteBuffer buffer) {
             version.encode(buffer.put((byte) 2));
             buffer.putInt(replicas).putInt(stayed.size());
             stayed.forEach(member -> put(buffer, member));
-            return buffer.array();
         }
     }
 
@@ -71,7 +86,11 @@ public sealed interface LogEntry {
      * @throws IllegalArgumentException if the bytes are anything else
      */
     static List<LogEntry> decode(final byte[] bytes) {
-        final ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        return decode(ByteBuffer.wrap(bytes));
+    }
+
+    /** The same for the rest of a buffer. */
+    static List<LogEntry> decode(final ByteBuffer buffer) {
         final List<LogEntry> entries = new ArrayList<>();
         try {
             while (buffer.hasRemaining()) {

@@ -77,6 +77,11 @@ final class Outbox {
         waitingBytes = 0;
     }
 
+    /** Refuses all waiting requests. */
+    void refuseWaiting(final ReplicaEffect.Refusal refusal, final Effects<ReplicaEffect> out) {
+        drainWaiting(entry -> out.add(entry.refused(refusal)));
+    }
+
     /** Hands over the next message, if one may be handed over. */
     void send(final boolean isServing, final Effects<ReplicaEffect> out) {
         if (handedOver != null || isRefused) {

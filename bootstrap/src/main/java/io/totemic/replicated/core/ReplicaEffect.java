@@ -5,11 +5,19 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.ClusterId;
-import io.totemic.protocol.group.GroupMember;
-import java.util.SortedSet;
 
 /** What a {@link Replica} wants done. Effects must be applied in their order. */
-public sealed interface ReplicaEffect {
+public sealed interface ReplicaEffect
+        permits StateEffect,
+                ReplicaEffect.Multicast,
+                ReplicaEffect.Refuse,
+                ReplicaEffect.BeginLife,
+                ReplicaEffect.StoreLife,
+                ReplicaEffect.Depart,
+                ReplicaEffect.StandingChanged,
+                ReplicaEffect.AwaitMoreChanges,
+                ReplicaEffect.Disown,
+                ReplicaEffect.Erase {
 
     /** Calls the method of the handler for this effect. */
     void applyTo(Handler handler);
@@ -22,89 +30,11 @@ public sealed interface ReplicaEffect {
         }
     }
 
-    /**
-     * Apply a command to the state.
-     *
-     * @param version the version of the state after the command
-     * @param sender the replica that received the command from a client
-     * @param command the encoded command
-     * @param ownRequest number of the request if it was made at this replica, else 0
-     * @param isCertain whether all replicas that can continue from here will have applied it
-     */
-    record Apply(Version version, GroupMember sender, byte[] command, long ownRequest, boolean isCertain)
-            implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.apply(this);
-        }
-    }
-
-    /**
-     * Tell the state machine which of the replicas that it may know are still there; all others have gone.
-     *
-     * @param durableReplicas 0 if the state is in memory only. Otherwise store this entry and the following ones, call
-     *     {@link Replica#onStored}, and show clients nothing of them before {@link Confirm}
-     */
-    record Retain(Version version, SortedSet<GroupMember> stayed, int durableReplicas) implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.retain(this);
-        }
-    }
-
-    /** The entries up to this index are on the disks of a majority: clients may see them. */
-    record Confirm(long index) implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.confirm(this);
-        }
-    }
-
-    /** The entries that wait for {@link Confirm} will get none: their outcome is unknown. */
-    record Abandon() implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.abandon(this);
-        }
-    }
-
-    /** Answer a read of this replica with the state. */
-    record Read(long ownRequest) implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.read(this);
-        }
-    }
-
     /** Answer a request of this replica with a refusal. */
     record Refuse(long ownRequest, Refusal refusal) implements ReplicaEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.refuse(this);
-        }
-    }
-
-    /** Encode the state as it is at this place, then call {@link Replica#onSnapshotTaken}. */
-    record TakeSnapshot() implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.takeSnapshot(this);
-        }
-    }
-
-    /** Replace the state by this encoded one. */
-    record InstallSnapshot(byte[] snapshot) implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.installSnapshot(this);
-        }
-    }
-
-    /** Replace the state by the initial one. */
-    record Forget() implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.forget(this);
         }
     }
 
@@ -160,22 +90,6 @@ public sealed interface ReplicaEffect {
         }
     }
 
-    /** The state in the file has no say. Keep the file when the chosen state replaces it. */
-    record KeepFile() implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.keepFile(this);
-        }
-    }
-
-    /** From now on the state belongs to this cluster and these nodes. */
-    record Relabel(ReplicaSet set) implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.relabel(this);
-        }
-    }
-
     /** Why a request was not executed. */
     enum Refusal {
         /** Not executed, and will not be: too many bytes are already waiting. */
@@ -194,59 +108,25 @@ public sealed interface ReplicaEffect {
 
     /** Has a method for each effect. */
     interface Handler {
-        /** See {@link Erase}. */
-        void erase(Erase effect);
+        void onState(StateEffect effect);
 
-        /** See {@link Multicast}. */
         void multicast(Multicast effect);
 
-        /** See {@link Apply}. */
-        void apply(Apply effect);
-
-        /** See {@link Retain}. */
-        void retain(Retain effect);
-
-        /** See {@link Confirm}. */
-        void confirm(Confirm effect);
-
-        /** See {@link Abandon}. */
-        void abandon(Abandon effect);
-
-        /** See {@link Read}. */
-        void read(Read effect);
-
-        /** See {@link Refuse}. */
         void refuse(Refuse effect);
 
-        /** See {@link TakeSnapshot}. */
-        void takeSnapshot(TakeSnapshot effect);
-
-        /** See {@link InstallSnapshot}. */
-        void installSnapshot(InstallSnapshot effect);
-
-        /** See {@link Forget}. */
-        void forget(Forget effect);
-
-        /** See {@link BeginLife}. */
         void beginLife(BeginLife effect);
 
-        /** See {@link StoreLife}. */
         void storeLife(StoreLife effect);
-
-        /** See {@link Depart}. */
-        void relabel(Relabel effect);
-
-        void keepFile(KeepFile effect);
-
-        void disown(Disown effect);
 
         void depart(Depart effect);
 
-        /** See {@link StandingChanged}. */
         void standingChanged(StandingChanged effect);
 
-        /** See {@link AwaitMoreChanges}. */
         void awaitMoreChanges(AwaitMoreChanges effect);
+
+        void disown(Disown effect);
+
+        void erase(Erase effect);
     }
 
     /**

@@ -41,6 +41,7 @@ public sealed interface ReplicaMessage {
      *     decide the same
      * @param provenance where the state comes from; only builds that know durable states send it
      * @param counting only builds that know the identity of a cluster send it
+     * @param bases the versions from which the sender could replay entries; empty if it needs a snapshot
      */
     record Tell(
             Round round,
@@ -48,7 +49,8 @@ public sealed interface ReplicaMessage {
             boolean isWitnessed,
             NewLife newLife,
             Provenance provenance,
-            Counting counting)
+            Counting counting,
+            List<Version> bases)
             implements ReplicaMessage {}
 
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
@@ -69,11 +71,12 @@ public sealed interface ReplicaMessage {
     /**
      * A chunk of the state that the round has chosen.
      *
+     * @param isTail whether it is part of a {@link LogTail#since tail} that leads to that state, and not of a snapshot
      * @param offset offset of the chunk in the state
      * @param totalBytes length of the state
      * @param bytes must not be modified
      */
-    record Chunk(Round round, int offset, int totalBytes, byte[] bytes) implements ReplicaMessage {
+    record Chunk(Round round, boolean isTail, int offset, int totalBytes, byte[] bytes) implements ReplicaMessage {
         boolean isLast() {
             return offset + bytes.length >= totalBytes;
         }
@@ -111,11 +114,19 @@ public sealed interface ReplicaMessage {
             return buffer.putInt(roster.expectedVotes()).array();
         }
         if (this instanceof Tell tell) {
-            final ByteBuffer buffer = ByteBuffer.allocate(
-                    1 + ROUND_BYTES + Version.BYTES + 2 + Provenance.BYTES + tell.counting.sizeBytes());
+            final ByteBuffer buffer = ByteBuffer.allocate(1
+                    + ROUND_BYTES
+                    + Version.BYTES
+                    + 2
+                    + Provenance.BYTES
+                    + tell.counting.sizeBytes()
+                    + 1
+                    + tell.bases.size() * Version.BYTES);
             putRound(buffer.put((byte) 3), tell.round);
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
-            return tell.counting.encode(tell.provenance.encode(buffer)).array();
+            tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
+            tell.bases.forEach(base -> base.encode(buffer));
+            return buffer.array();
         }
         if (this instanceof Stored stored) {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
@@ -136,7 +147,7 @@ public sealed interface ReplicaMessage {
         final Chunk chunk = (Chunk) this;
         return putRound(
                         ByteBuffer.allocate(1 + ROUND_BYTES + 2 * Integer.BYTES + chunk.bytes.length)
-                                .put((byte) 4),
+                                .put((byte) (chunk.isTail ? 11 : 4)),
                         chunk.round)
                 .putInt(chunk.offset)
                 .putInt(chunk.totalBytes)
@@ -178,8 +189,10 @@ public sealed interface ReplicaMessage {
                             buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() ? NewLife.of(buffer.get()) : NewLife.WHEN_TOLD,
                             buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY,
-                            buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE);
-                case 4 -> new Chunk(getRound(buffer), buffer.getInt(), buffer.getInt(), rest(buffer));
+                            buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE,
+                            bases(buffer));
+                case 4, 11 ->
+                    new Chunk(getRound(buffer), bytes[0] == 11, buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();
                 case 6 -> new Begin(getRound(buffer));
                 case 7 -> new Stored(getRound(buffer), buffer.getLong());
@@ -189,6 +202,14 @@ public sealed interface ReplicaMessage {
         } catch (final BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }
+    }
+
+    private static List<Version> bases(final ByteBuffer buffer) {
+        final List<Version> bases = new ArrayList<>();
+        for (int left = buffer.hasRemaining() ? buffer.get() : 0; left > 0; left--) {
+            bases.add(Version.decode(buffer));
+        }
+        return bases;
     }
 
     private static AgreedRoster roster(final ByteBuffer buffer) {

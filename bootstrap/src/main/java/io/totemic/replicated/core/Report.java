@@ -5,9 +5,16 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.group.GroupMember;
+import java.util.List;
 
 /** What one member has reported in a round. */
-record Report(GroupMember member, Version version, boolean isWitnessed, Provenance provenance, Counting counting) {
+record Report(
+        GroupMember member,
+        Version version,
+        boolean isWitnessed,
+        Provenance provenance,
+        Counting counting,
+        List<Version> bases) {
     boolean isKnown() {
         return version.isKnown();
     }
@@ -47,6 +54,7 @@ record Report(GroupMember member, Version version, boolean isWitnessed, Provenan
                 Version.UNKNOWN,
                 false,
                 new Provenance(Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0),
-                new Counting(ReplicaSet.NONE, counting.replicas(), false));
+                new Counting(ReplicaSet.NONE, counting.replicas(), false),
+                List.of());
     }
 }

@@ -5,80 +5,61 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.group.GroupMember;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 
-/**
- * The transfer of the chosen state of one round to the replicas that lack it, in chunks that all members receive in the
- * same order.
- */
+/** The chunks of one round, which all members receive in the same order. Only those that lack the state keep them. */
 final class SnapshotTransfer {
 
     private static final int UNKNOWN = -1;
 
     private final Round round;
     private final GroupMember source;
-    private final int chunkBytes;
-    private boolean isSource;
-    private byte[] snapshot = new byte[0];
+    private final boolean isNeeded;
+    private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
     private int deliveredBytes;
 
-    /** Length of the state, as announced by the first chunk. */
+    // As announced by the first chunk.
     private int totalBytes = UNKNOWN;
+    private boolean isTail;
 
-    SnapshotTransfer(final Round round, final GroupMember source, final int chunkBytes) {
+    SnapshotTransfer(final Round round, final GroupMember source, final boolean isNeeded) {
         this.round = round;
         this.source = source;
-        this.chunkBytes = chunkBytes;
+        this.isNeeded = isNeeded;
     }
 
-    /** Starts the transfer of this state. Called only by its source; returns the first chunk. */
-    ReplicaMessage.Chunk begin(final byte[] newSnapshot) {
-        snapshot = newSnapshot;
-        isSource = true;
-        return next();
+    Round round() {
+        return round;
     }
 
-    /** The chunk after those that were delivered. Called only by the source. */
-    ReplicaMessage.Chunk next() {
-        final int end = (int) Math.min(snapshot.length, (long) deliveredBytes + chunkBytes);
+    /** These bytes as the chunk after those that were delivered. Called only by the source. */
+    ReplicaMessage.Chunk next(final boolean isOfTail, final byte[] bytes, final int remainingBytes) {
         return new ReplicaMessage.Chunk(
-                round, deliveredBytes, snapshot.length, Arrays.copyOfRange(snapshot, deliveredBytes, end));
+                round, isOfTail, deliveredBytes, deliveredBytes + bytes.length + remainingBytes, bytes);
     }
 
-    /** Whether the transfer continues with this chunk. All chunks must announce the same length of the state. */
+    /** Whether the transfer continues with this chunk. All chunks must announce the same kind and length. */
     boolean accepts(final GroupMember sender, final ReplicaMessage.Chunk chunk) {
         return sender.equals(source)
                 && chunk.round().equals(round)
                 && chunk.offset() == deliveredBytes
-                && (totalBytes == UNKNOWN || chunk.totalBytes() == totalBytes)
+                && (totalBytes == UNKNOWN || (chunk.totalBytes() == totalBytes && chunk.isTail() == isTail))
                 && chunk.offset() + (long) chunk.bytes().length <= chunk.totalBytes();
     }
 
-    /** Handles the delivery of an accepted chunk. Returns whether the state is complete. */
+    /** Handles the delivery of an accepted chunk. Returns whether it is the last one. */
     boolean onChunk(final ReplicaMessage.Chunk chunk) {
         totalBytes = chunk.totalBytes();
-        final byte[] bytes = chunk.bytes();
-        if (!isSource) {
-            append(bytes);
+        isTail = chunk.isTail();
+        if (isNeeded) {
+            chunks.addLast(chunk.bytes());
         }
-        deliveredBytes += bytes.length;
+        deliveredBytes += chunk.bytes().length;
         return chunk.isLast();
     }
 
-    /**
-     * Grows the buffer by what has arrived, not by what was announced. In the end it has exactly the length of the
-     * state.
-     */
-    private void append(final byte[] bytes) {
-        if (deliveredBytes + bytes.length > snapshot.length) {
-            final long wanted = Math.max(2L * snapshot.length, deliveredBytes + (long) bytes.length);
-            snapshot = Arrays.copyOf(snapshot, (int) Math.min(totalBytes, wanted));
-        }
-        System.arraycopy(bytes, 0, snapshot, deliveredBytes, bytes.length);
-    }
-
-    /** The complete state. */
-    byte[] snapshot() {
-        return snapshot;
+    /** The content of all chunks, each of which is dropped when it has been read. */
+    ByteSource content() {
+        return ByteSource.of(totalBytes, chunks::removeFirst);
     }
 }

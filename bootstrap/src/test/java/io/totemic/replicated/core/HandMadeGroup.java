@@ -33,7 +33,7 @@ final class HandMadeGroup {
     private static final String NAME = "replicas";
 
     /** One replica with its state and its answers. */
-    static final class Member implements ReplicaEffect.Handler {
+    static final class Member implements ReplicaEffect.Handler, StateEffect.StateHandler {
         final GroupMember self;
         final Replica core;
         final Effects<ReplicaEffect> effects = new Effects<>();
@@ -49,7 +49,20 @@ final class HandMadeGroup {
         long storedRingSeq;
         boolean hasDeparted;
         private long reportedLife;
-        private String taken;
+
+        /** What the member has received to catch up. */
+        final List<String> received = new ArrayList<>();
+
+        /** While this is set, no chunk is encoded and no snapshot decoded. */
+        boolean isSlow;
+
+        boolean failsToReplay;
+
+        private final ArrayDeque<Runnable> work = new ArrayDeque<>();
+        private final int chunkBytes;
+        private ByteSource taken;
+        private Round takenFor;
+        private String checkpoint;
         private long change;
 
         private Member(
@@ -59,7 +72,11 @@ final class HandMadeGroup {
                 final long storedLife,
                 final long storedRingSeq) {
             self = new GroupMember(NodeId.of(node), number);
-            core = new Replica(self, settings, storedLife, storedRingSeq, ClusterId.NONE, null);
+            chunkBytes = settings.chunkBytes();
+            core = new Replica(
+                    self,
+                    settings,
+                    new Replica.Past(storedLife, storedRingSeq, ClusterId.NONE, null, new LogTail(chunkBytes)));
         }
 
         long execute(final String command) {
@@ -96,10 +113,8 @@ final class HandMadeGroup {
         void settle() {
             do {
                 effects.drainTo(effect -> effect.applyTo(this));
-                if (taken != null) {
-                    final String snapshot = taken;
-                    taken = null;
-                    core.onSnapshotTaken(snapshot.getBytes(StandardCharsets.UTF_8), effects);
+                if (hasWork()) {
+                    work.removeFirst().run();
                 } else if (!results.isEmpty()) {
                     core.onSendResult(results.pollFirst(), effects);
                 } else if (reportedLife != 0) {
@@ -111,7 +126,16 @@ final class HandMadeGroup {
                     change = 0;
                     core.onChangeOver(over, effects);
                 }
-            } while (!effects.isEmpty() || !results.isEmpty() || change != 0 || reportedLife != 0);
+            } while (!effects.isEmpty() || !results.isEmpty() || change != 0 || reportedLife != 0 || hasWork());
+        }
+
+        private boolean hasWork() {
+            return !isSlow && !work.isEmpty();
+        }
+
+        @Override
+        public void onState(final StateEffect effect) {
+            effect.applyTo((StateEffect.StateHandler) this);
         }
 
         @Override
@@ -123,32 +147,38 @@ final class HandMadeGroup {
         }
 
         @Override
-        public void apply(final ReplicaEffect.Apply effect) {
-            state += new String(effect.command(), StandardCharsets.UTF_8);
+        public void apply(final StateEffect.Apply effect) {
+            append(effect.entry());
             if (effect.ownRequest() != 0) {
                 answers.add(effect.ownRequest() + (effect.isCertain() ? " done " + state : " unknown"));
             }
         }
 
         @Override
-        public void retain(final ReplicaEffect.Retain effect) {
-            state += effect.stayed().stream()
-                    .map(member -> member.node().toString())
-                    .collect(Collectors.joining("", "[", "]"));
+        public void retain(final StateEffect.Retain effect) {
+            append(effect.entry());
+        }
+
+        private void append(final LogEntry entry) {
+            state += entry instanceof LogEntry.Agreed agreed
+                    ? agreed.stayed().stream()
+                            .map(member -> member.node().toString())
+                            .collect(Collectors.joining("", "[", "]"))
+                    : new String(((LogEntry.Executed) entry).command(), StandardCharsets.UTF_8);
         }
 
         @Override
-        public void confirm(final ReplicaEffect.Confirm effect) {
+        public void confirm(final StateEffect.Confirm effect) {
             throw new AssertionError("a state in memory waits for no disks");
         }
 
         @Override
-        public void abandon(final ReplicaEffect.Abandon effect) {
+        public void abandon(final StateEffect.Abandon effect) {
             throw new AssertionError("a state in memory waits for no disks");
         }
 
         @Override
-        public void read(final ReplicaEffect.Read effect) {
+        public void read(final StateEffect.Read effect) {
             answers.add(effect.ownRequest() + " read " + state);
         }
 
@@ -158,17 +188,51 @@ final class HandMadeGroup {
         }
 
         @Override
-        public void takeSnapshot(final ReplicaEffect.TakeSnapshot effect) {
-            taken = state;
+        public void takeSnapshot(final StateEffect.TakeSnapshot effect) {
+            taken = ByteSource.of(state.getBytes(StandardCharsets.UTF_8));
+            takenFor = effect.round();
+            encodeChunk(new StateEffect.EncodeChunk());
         }
 
         @Override
-        public void installSnapshot(final ReplicaEffect.InstallSnapshot effect) {
-            state = new String(effect.snapshot(), StandardCharsets.UTF_8);
+        public void encodeChunk(final StateEffect.EncodeChunk effect) {
+            final Round round = takenFor;
+            final byte[] bytes = taken.take(Math.min(chunkBytes, taken.remainingBytes()));
+            final int remainingBytes = taken.remainingBytes();
+            work.add(() -> core.onChunkEncoded(round, bytes, remainingBytes, effects));
         }
 
         @Override
-        public void forget(final ReplicaEffect.Forget effect) {
+        public void dropSnapshot(final StateEffect.DropSnapshot effect) {
+            taken = null;
+        }
+
+        @Override
+        public void keepCheckpoint(final StateEffect.KeepCheckpoint effect) {
+            checkpoint = state;
+        }
+
+        @Override
+        public void replay(final StateEffect.Replay effect) {
+            if (failsToReplay) {
+                work.add(() -> received.add(core.onReplayFailed(effects) ? "failure" : "fatal failure"));
+                return;
+            }
+            received.add(effect.entries().size() + (effect.isFromCheckpoint() ? " after a step back" : " entries"));
+            state = effect.isFromCheckpoint() ? checkpoint : state;
+            effect.entries().forEach(this::append);
+            work.add(() -> core.onReplayed(effects));
+        }
+
+        @Override
+        public void installSnapshot(final StateEffect.InstallSnapshot effect) {
+            state = new String(effect.snapshot().takeRest(), StandardCharsets.UTF_8);
+            received.add("snapshot");
+            work.add(() -> core.onInstalled(effects));
+        }
+
+        @Override
+        public void forget(final StateEffect.Forget effect) {
             state = "";
         }
 
@@ -185,10 +249,10 @@ final class HandMadeGroup {
         }
 
         @Override
-        public void relabel(final ReplicaEffect.Relabel effect) {}
+        public void relabel(final StateEffect.Relabel effect) {}
 
         @Override
-        public void keepFile(final ReplicaEffect.KeepFile effect) {
+        public void keepFile(final StateEffect.KeepFile effect) {
             throw new AssertionError("a state in memory has no file");
         }
 

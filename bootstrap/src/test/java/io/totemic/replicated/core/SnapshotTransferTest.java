@@ -17,28 +17,20 @@ class SnapshotTransferTest {
     private static final GroupMember SOURCE = new GroupMember(NodeId.of(2), 1);
     private static final Round ROUND = new Round(8, SOURCE, 3);
 
-    private final SnapshotTransfer transfer = new SnapshotTransfer(ROUND, SOURCE, 3);
+    private final SnapshotTransfer transfer = new SnapshotTransfer(ROUND, SOURCE, true);
 
     @Test
     void shouldPutAStateTogether() {
-        final SnapshotTransfer source = new SnapshotTransfer(ROUND, SOURCE, 3);
-        ReplicaMessage.Chunk chunk = source.begin(new byte[] {1, 2, 3, 4, 5, 6, 7, 8});
-        boolean isComplete = take(chunk);
-        while (!source.onChunk(chunk)) {
-            assertThat(isComplete).isFalse();
-            chunk = source.next();
-            isComplete = take(chunk);
-        }
-
-        assertThat(isComplete).isTrue();
-        assertThat(transfer.snapshot()).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
+        assertThat(take(transfer.next(false, new byte[] {1, 2, 3}, 5))).isFalse();
+        assertThat(take(transfer.next(false, new byte[] {4, 5, 6}, 2))).isFalse();
+        assertThat(take(transfer.next(false, new byte[] {7, 8}, 0))).isTrue();
+        assertThat(transfer.content().takeRest()).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
     }
 
     @Test
     void shouldPutAnEmptyStateTogether() {
-        assertThat(take(new SnapshotTransfer(ROUND, SOURCE, 3).begin(new byte[0])))
-                .isTrue();
-        assertThat(transfer.snapshot()).isEmpty();
+        assertThat(take(transfer.next(false, new byte[0], 0))).isTrue();
+        assertThat(transfer.content().takeRest()).isEmpty();
     }
 
     /** Regression: a message of a few bytes that announced two gigabytes ended the process. */
@@ -60,7 +52,7 @@ class SnapshotTransferTest {
 
         assertThat(transfer.accepts(SOURCE, chunk(3, 9, 4, 5, 6))).isFalse();
         assertThat(take(chunk(3, 5, 4, 5))).isTrue();
-        assertThat(transfer.snapshot()).containsExactly(1, 2, 3, 4, 5);
+        assertThat(transfer.content().takeRest()).containsExactly(1, 2, 3, 4, 5);
     }
 
     /** Regression: a shorter state was regarded as complete, with zeros at its end. */
@@ -81,6 +73,6 @@ class SnapshotTransferTest {
         for (int i = 0; i < bytes.length; i++) {
             content[i] = (byte) bytes[i];
         }
-        return new ReplicaMessage.Chunk(ROUND, offset, totalBytes, content);
+        return new ReplicaMessage.Chunk(ROUND, false, offset, totalBytes, content);
     }
 }

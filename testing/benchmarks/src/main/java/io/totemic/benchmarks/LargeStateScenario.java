@@ -4,10 +4,13 @@
  */
 package io.totemic.benchmarks;
 
+import io.totemic.Replicas;
+import io.totemic.Totemic;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
+import io.totemic.totem.loop.RingLoopDispatcher;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
@@ -25,6 +28,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import picocli.CommandLine.Option;
 
 /** Three nodes in one JVM with a large state: what it costs in memory, in each call, and when the ring changes. */
@@ -36,6 +40,10 @@ abstract class LargeStateScenario extends Scenario {
 
     /** Before anything is measured, so that a small state meets code that is compiled as far as a large one does. */
     static final int WARM_UP_CALLS = 100_000;
+
+    private static final int MISSED_CALLS = 1_000;
+    private static final long CALL_GOAL_MS = 300;
+    private static final long RETURN_GOAL_MS = 1_000;
 
     private static final int CALLS = 4_000;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -49,6 +57,7 @@ abstract class LargeStateScenario extends Scenario {
 
     private final Map<Integer, ActorSystem<Void>> systems = new ConcurrentSkipListMap<>();
     private Path directory;
+    private long longestCallMs;
 
     /** Starts the nodes, and measures. */
     abstract void measure() throws Exception;
@@ -122,7 +131,83 @@ abstract class LargeStateScenario extends Scenario {
      */
     final <T> T measureChanges(final Supplier<CompletionStage<?>> call, final Supplier<T> join) {
         callDuring("a node leaves", call, CompletableFuture.runAsync(() -> LoopbackNodes.stop(systems.remove(NODES))));
-        return callDuring("a node starts and serves", call, CompletableFuture.supplyAsync(join));
+        final T joined = callDuring("a node starts and serves", call, CompletableFuture.supplyAsync(join));
+        reportGoal("the longest call", longestCallMs, CALL_GOAL_MS);
+        return joined;
+    }
+
+    /** The ring loop of the last node stands still, while the others exclude it and make some calls. */
+    final void measureAbsence(
+            final IntFunction<CompletionStage<?>> call,
+            final Supplier<CompletionStage<?>> callOnLast,
+            final int callBytes)
+            throws InterruptedException {
+        final Semaphore thaw = new Semaphore(0);
+        systems.get(NODES)
+                .dispatchers()
+                .lookup(DispatcherSelector.fromConfig(RingLoopDispatcher.PATH))
+                .execute(thaw::acquireUninterruptibly);
+        try {
+            awaitRingOf(NODES - 1);
+            callAll(MISSED_CALLS, call);
+        } finally {
+            thaw.release();
+        }
+        measureReturn("was frozen", callOnLast, callBytes);
+    }
+
+    /** The same for a restart of that node, which then reads its file. */
+    final void measureRestart(
+            final IntFunction<CompletionStage<?>> call,
+            final Supplier<CompletionStage<?>> startAndCall,
+            final int callBytes)
+            throws InterruptedException {
+        LoopbackNodes.stop(systems.remove(NODES));
+        awaitRingOf(NODES - 1);
+        callAll(MISSED_CALLS, call);
+        measureReturn("was restarted", startAndCall, callBytes);
+    }
+
+    private void measureReturn(final String how, final Supplier<CompletionStage<?>> callOnLast, final int callBytes)
+            throws InterruptedException {
+        final CompletableFuture<Long> answeredNs = CompletableFuture.supplyAsync(callOnLast)
+                .thenCompose(answer -> answer.thenApply(any -> System.nanoTime()));
+        awaitRingOf(NODES);
+        final long joinedNs = System.nanoTime();
+        final long tookMs = TimeUnit.NANOSECONDS.toMillis(
+                answeredNs.orTimeout(CHANGE_LIMIT_S, TimeUnit.SECONDS).join() - joinedNs);
+        final Replicas replicas = Totemic.get(systems.get(NODES)).replicas();
+        final Replicas.CaughtUp received =
+                replicas.lastCatchUp(replicas.status().get(0).group()).orElseThrow();
+        report().row(
+                        "    a node that %s missed %,d calls with %,d bytes of data, and received %s of %,d bytes",
+                        how,
+                        MISSED_CALLS,
+                        (long) MISSED_CALLS * callBytes,
+                        received.isSnapshot() ? "a snapshot" : "a tail",
+                        received.bytes());
+        reportGoal("from its ring to its first answer", tookMs, RETURN_GOAL_MS);
+    }
+
+    private void reportGoal(final String what, final long tookMs, final long goalMs) {
+        report().row(
+                        "    %s: %d ms; the goal of %d ms is %s",
+                        what, tookMs, goalMs, tookMs <= goalMs ? "met" : "MISSED");
+    }
+
+    private void awaitRingOf(final int nodes) throws InterruptedException {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(CHANGE_LIMIT_S);
+        while (Totemic.get(systems.get(1))
+                        .quorum()
+                        .status()
+                        .toCompletableFuture()
+                        .join()
+                        .members()
+                        .size()
+                != nodes) {
+            ScenarioFailure.unless(System.nanoTime() < endNs, "there is no ring of " + nodes + " nodes");
+            Thread.sleep(2);
+        }
     }
 
     private <T> T callDuring(
@@ -139,6 +224,7 @@ abstract class LargeStateScenario extends Scenario {
         report().row(
                         "    %s in %.0f ms; the longest call meanwhile took %.0f ms",
                         name, (System.nanoTime() - beganNs) / NANOS_PER_MILLI, longestNs / NANOS_PER_MILLI);
+        longestCallMs = TimeUnit.NANOSECONDS.toMillis(longestNs);
         return limited.join();
     }
 

@@ -8,6 +8,9 @@ import io.totemic.Totemic;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,6 +33,9 @@ final class MapCommand extends LargeStateScenario {
     @Option(names = "--bytes", defaultValue = "100", description = "Bytes of a value; by default ${DEFAULT-VALUE}.")
     private int bytes;
 
+    @Option(names = "--durable", description = "A durable map, so that a node restarts from its file.")
+    private boolean isDurable;
+
     @Override
     protected String title() {
         return "Map: " + entries + " entries with values of " + bytes + " bytes, on 3 nodes in one JVM";
@@ -44,12 +50,20 @@ final class MapCommand extends LargeStateScenario {
     void measure() throws InterruptedException {
         final ReplicatedMap<String, byte[]> map = open(1);
         open(2);
-        open(NODES);
+        final AtomicReference<ReplicatedMap<String, byte[]>> last = new AtomicReference<>(open(NODES));
         callAll(WARM_UP_CALLS, i -> map.put("other", new byte[bytes]));
         fill("entries", entries, i -> map.put("key-" + i, new byte[bytes]));
         measureCalls("put", i -> map.put(key(i), new byte[bytes]));
         measureCalls("get", i -> map.get(key(i)).thenApply(Optional::orElseThrow));
         measureLocal(map);
+        final IntFunction<CompletionStage<?>> write = i -> map.put(key(i), new byte[bytes]);
+        final int writeBytes = key(1).length() + bytes;
+        // The handle would keep the entries of that node after its end.
+        measureAbsence(write, () -> last.getAndSet(null).read(), writeBytes);
+        if (isDurable) {
+            measureRestart(write, () -> open(NODES).read(), writeBytes);
+            return;
+        }
         final int received = measureChanges(
                 () -> map.put("other", new byte[bytes]),
                 () -> open(NODES).read().toCompletableFuture().join().size());
@@ -57,10 +71,9 @@ final class MapCommand extends LargeStateScenario {
     }
 
     private ReplicatedMap<String, byte[]> open(final int node) {
-        return ReplicatedMap.open(
-                Totemic.get(start(node)),
-                "measured",
-                MapSettings.of(String.class, byte[].class).withLimitBytes(LIMIT_BYTES));
+        final MapSettings<String, byte[]> settings =
+                MapSettings.of(String.class, byte[].class).withLimitBytes(LIMIT_BYTES);
+        return ReplicatedMap.open(Totemic.get(start(node)), "measured", isDurable ? settings.durable() : settings);
     }
 
     private String key(final int i) {

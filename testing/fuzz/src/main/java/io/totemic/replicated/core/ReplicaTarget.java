@@ -31,7 +31,7 @@ public final class ReplicaTarget implements FuzzTarget {
 
     @Override
     public boolean decode(final byte[] input) {
-        SnapshotTransfer transfer = new SnapshotTransfer(ROUND, SOURCE, 1024);
+        SnapshotTransfer transfer = new SnapshotTransfer(ROUND, SOURCE, true);
         final ByteBuffer rest = ByteBuffer.wrap(input).order(ByteOrder.LITTLE_ENDIAN);
         boolean isTaken = false;
         long deliveredBytes = 0;
@@ -50,9 +50,12 @@ public final class ReplicaTarget implements FuzzTarget {
             if (message instanceof ReplicaMessage.Chunk chunk && transfer.accepts(SOURCE, chunk)) {
                 deliveredBytes += chunk.bytes().length;
                 if (transfer.onChunk(chunk)) {
-                    Expect.that(
-                            transfer.snapshot().length == deliveredBytes, "a complete state is what its chunks are");
-                    transfer = new SnapshotTransfer(ROUND, SOURCE, 1024);
+                    final byte[] content = transfer.content().takeRest();
+                    Expect.that(content.length == deliveredBytes, "a complete state is what its chunks are");
+                    LogTail.Received.decode(content).ifPresent(tail -> tail.after(tail.end())
+                            .ifPresent(last -> Expect.that(
+                                    last.end().equals(tail.end()), "skipping entries does not change their end")));
+                    transfer = new SnapshotTransfer(ROUND, SOURCE, true);
                     deliveredBytes = 0;
                 }
             }
@@ -63,6 +66,10 @@ public final class ReplicaTarget implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
         final Version version = new Version(4, 8, 100, 0x1234);
+        final LogTail tail = new LogTail(1024);
+        tail.restartAt(version);
+        tail.add(new LogEntry.Executed(version.after(SOURCE, 1), SOURCE, new byte[] {1, 2}));
+        final byte[] missed = tail.since(version);
         return List.of(
                 row(new ReplicaMessage.Requests(List.of(Entry.read(1), Entry.write(2, new byte[] {1, 2, 3})))),
                 row(
@@ -77,16 +84,16 @@ public final class ReplicaTarget implements FuzzTarget {
                                 NewLife.WHEN_TOLD,
                                 Provenance.MEMORY,
                                 new Counting(
-                                        ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))),
-                                        0,
-                                        true))),
+                                        ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))), 0, true),
+                                List.of(version))),
+                row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(
                         new ReplicaMessage.Depart(),
                         new ReplicaMessage.Begin(ROUND),
                         new ReplicaMessage.Stored(ROUND, 100)),
                 row(
-                        new ReplicaMessage.Chunk(ROUND, 0, 5, new byte[] {1, 2, 3}),
-                        new ReplicaMessage.Chunk(ROUND, 3, 5, new byte[] {4, 5})));
+                        new ReplicaMessage.Chunk(ROUND, false, 0, 5, new byte[] {1, 2, 3}),
+                        new ReplicaMessage.Chunk(ROUND, false, 3, 5, new byte[] {4, 5})));
     }
 
     private static byte[] row(final ReplicaMessage... messages) {

@@ -52,6 +52,7 @@ final class DurableHistory implements History {
     private final SimulatedCluster cluster;
     private final DurableChain chain = new DurableChain();
     private final long logBytes;
+    private final CatchUps catchUps;
     private final TreeMap<Long, Call> open = new TreeMap<>();
     private final Set<Long> refused = new HashSet<>();
     private final Set<NodeId> served = new TreeSet<>();
@@ -66,6 +67,7 @@ final class DurableHistory implements History {
     /** For this cluster, in which all nodes are down. */
     DurableHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        catchUps = new CatchUps(cluster, "chain", counts);
         logBytes = 1L + cluster.random().nextInt(LOG_BYTES_MAX);
     }
 
@@ -85,6 +87,7 @@ final class DurableHistory implements History {
             replicaEnded(node.self());
             return DurableClient.create(node, this);
         });
+        catchUps.mixBuilds();
         cluster.start();
         new DurableFaults(cluster, clients, this).inject(FAULTS);
         if (mistakes.isEmpty()) {
@@ -136,7 +139,13 @@ final class DurableHistory implements History {
     }
 
     Behavior<Command<State, Long, State>> replica(final TotemicNode node) {
-        return ReplicatedStateMachine.create(node, "chain", chain, DurableChain.SETTINGS.durable(logBytes));
+        return ReplicatedStateMachine.create(
+                node,
+                "chain",
+                chain,
+                DurableChain.SETTINGS
+                        .durable(logBytes)
+                        .withChunkBytes(CatchUps.chunkBytes(cluster, DurableChain.SETTINGS.chunkBytes())));
     }
 
     void replicaEnded(final NodeId node) {
@@ -151,6 +160,7 @@ final class DurableHistory implements History {
             views.put(view.self().node(), view);
             if (view.isServing()) {
                 served.add(view.self().node());
+                catchUps.onServing(view.self().node());
                 seen(view.self().node(), view.state());
                 check(
                         view.state().writers().getOrDefault(view.self(), Long.MAX_VALUE) > earlierCalls,

@@ -89,7 +89,7 @@ final class MapHistory implements History {
                         "map",
                         new MapMachine(),
                         ReplicationSettings.of(MapMachine.CHANGES, countingReceived())
-                                .withChunkBytes(CHUNK_BYTES)));
+                                .withChunkBytes(CatchUps.chunkBytes(cluster, CHUNK_BYTES))));
         cluster.spawnOnEach("watcher", node -> {
             knowing.remove(node.self());
             views.remove(node.self());

@@ -75,6 +75,7 @@ final class SharedMapHistory implements History {
     private final long[] lastKnown = new long[SharedMapAct.KEYS];
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final List<String> mistakes = new ArrayList<>();
+    private final CatchUps catchUps;
     private int calls;
     private long values;
     private boolean isClosed;
@@ -83,6 +84,7 @@ final class SharedMapHistory implements History {
     SharedMapHistory(final SimulatedCluster cluster, final boolean isReadLocally) {
         this.cluster = cluster;
         this.isReadLocally = isReadLocally;
+        catchUps = new CatchUps(cluster, "totemic.map/shared", counts);
     }
 
     @Override
@@ -117,6 +119,7 @@ final class SharedMapHistory implements History {
             return SharedMapClient.create(
                     node.self(), ReplicatedMap.of(maps.on(node.self().value())), this);
         });
+        catchUps.mixBuilds();
         cluster.start().awaitOneRing().runFor(FIRST);
         final long before = counts.getOrDefault("operations", 0L);
         faults.accept(maps);
@@ -172,6 +175,7 @@ final class SharedMapHistory implements History {
 
     void whole(final NodeId node, final Snapshot<String, Long> map) {
         knowing.add(node);
+        catchUps.onServing(node);
         followed.put(node, map.toMap());
         checkServed(node, map);
     }

@@ -1,0 +1,233 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.replicated.ReplicatedStateMachine.Unknown;
+import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.ReplicaEffect;
+import io.totemic.replicated.core.StateEffect;
+import java.util.ArrayDeque;
+
+/**
+ * The state of one replica: applies the effects on it, and passes each step to the file and to the clients.
+ *
+ * <p>While a snapshot is decoded, the effects that follow it wait here. The replica has all that makes up its state
+ * then, so it takes part in rounds and keeps nobody waiting.
+ */
+final class LocalState<S, C, R> implements StateEffect.StateHandler {
+
+    /** About the memory that a waiting effect needs beside its command. */
+    private static final int EFFECT_BYTES = 128;
+
+    private final StateMachine<S, C, R> machine;
+    private final ReplicationSettings<S, C> settings;
+    private final Clients<S, R> clients;
+    private final Snapshots<S> snapshots;
+    private final ReplicaReport report;
+
+    /** Null if this replica stores nothing. */
+    private final StateLog<S> log;
+
+    private final ArrayDeque<StateEffect> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private boolean isDecoding;
+    private S state;
+    private S checkpoint;
+    private StateEffect.Replay dueReplay;
+
+    /** Begins with the state that the clients see. */
+    LocalState(
+            final StateMachine<S, C, R> machine,
+            final ReplicationSettings<S, C> settings,
+            final Clients<S, R> clients,
+            final Snapshots<S> snapshots,
+            final ReplicaReport report,
+            final StateLog<S> log) {
+        this.machine = machine;
+        this.settings = settings;
+        this.clients = clients;
+        this.snapshots = snapshots;
+        this.report = report;
+        this.log = log;
+        state = clients.state();
+    }
+
+    S state() {
+        return state;
+    }
+
+    /** Whether so much waits for a snapshot that the replica should be handed no more. */
+    boolean isFull() {
+        return waitingBytes > settings.heldBackBytesMax();
+    }
+
+    void on(final StateEffect effect) {
+        if (isDecoding) {
+            waiting.addLast(effect);
+            waitingBytes += bytesOf(effect);
+        } else {
+            effect.applyTo(this);
+        }
+    }
+
+    private static long bytesOf(final StateEffect effect) {
+        if (effect instanceof StateEffect.InstallSnapshot install) {
+            return install.snapshot().remainingBytes();
+        }
+        return EFFECT_BYTES
+                + (effect instanceof StateEffect.Apply apply ? apply.entry().command().length : 0L);
+    }
+
+    void onDecoded(final S decoded) {
+        replace(decoded);
+        isDecoding = false;
+        while (!isDecoding && !waiting.isEmpty()) {
+            waitingBytes -= bytesOf(waiting.getFirst());
+            waiting.removeFirst().applyTo(this);
+        }
+    }
+
+    /** The replica has ended, and its state is not for clients. */
+    void discard() {
+        state = machine.initialState();
+        checkpoint = null;
+        waiting.clear();
+        snapshots.drop();
+        clients.hide(state);
+    }
+
+    @Override
+    public void apply(final StateEffect.Apply effect) {
+        final LogEntry.Executed entry = effect.entry();
+        final Place place = entry.version().place();
+        final StateMachine.Applied<S, R> applied =
+                machine.apply(state, settings.commands().decode(entry.command()), entry.sender(), place);
+        state = applied.state();
+        store(entry);
+        clients.onApplied(
+                state, place, effect.isCertain() ? effect.ownRequest() : 0, applied.result(), entry.command().length);
+        if (!effect.isCertain()) {
+            clients.answer(effect.ownRequest(), new Unknown<>(), new Unknown<>());
+        }
+    }
+
+    /** After it was applied, so that a command at which the state machine fails does not fail each start too. */
+    private void store(final LogEntry entry) {
+        if (log != null && clients.isDurable()) {
+            log.add(entry);
+        }
+    }
+
+    @Override
+    public void retain(final StateEffect.Retain effect) {
+        final LogEntry.Agreed entry = effect.entry();
+        if (entry.replicas() > 0) {
+            clients.becomeDurable();
+        }
+        if (clients.isDurable() != settings.isDurable()) {
+            report.onOtherDurability(settings.isDurable());
+        }
+        checkpoint = null;
+        state = machine.retain(state, entry.stayed(), entry.version().place());
+        store(entry);
+        clients.onApplied(state, entry.version().place(), 0, null, 0);
+    }
+
+    @Override
+    public void confirm(final StateEffect.Confirm effect) {
+        clients.confirm(effect.index());
+    }
+
+    @Override
+    public void abandon(final StateEffect.Abandon effect) {
+        clients.abandon(report.answerTo(ReplicaEffect.Refusal.RING_CHANGED));
+    }
+
+    @Override
+    public void keepCheckpoint(final StateEffect.KeepCheckpoint effect) {
+        checkpoint = state;
+    }
+
+    @Override
+    public void replay(final StateEffect.Replay effect) {
+        dueReplay = effect;
+    }
+
+    /** Whether {@link #runReplay} must be called before the next input. */
+    boolean isReplayDue() {
+        return dueReplay != null;
+    }
+
+    /** Applies the missed entries. If the state machine throws, nothing has changed. */
+    void runReplay() {
+        final StateEffect.Replay replay = dueReplay;
+        dueReplay = null;
+        S next = replay.isFromCheckpoint() ? checkpoint : state;
+        for (final LogEntry entry : replay.entries()) {
+            next = LogReplay.after(entry, next, machine, settings.commands());
+        }
+        if (replay.isFromCheckpoint()) {
+            replace(next);
+        } else {
+            state = next;
+            replay.entries().forEach(this::store);
+        }
+        report.onReplayed(replay.entries());
+    }
+
+    @Override
+    public void takeSnapshot(final StateEffect.TakeSnapshot effect) {
+        snapshots.take(effect.round(), state);
+    }
+
+    @Override
+    public void encodeChunk(final StateEffect.EncodeChunk effect) {
+        snapshots.encodeChunk();
+    }
+
+    @Override
+    public void dropSnapshot(final StateEffect.DropSnapshot effect) {
+        snapshots.drop();
+    }
+
+    @Override
+    public void installSnapshot(final StateEffect.InstallSnapshot effect) {
+        isDecoding = true;
+        report.onSnapshot(effect.snapshot().remainingBytes());
+        snapshots.decode(effect.snapshot());
+    }
+
+    @Override
+    public void read(final StateEffect.Read effect) {
+        clients.onRead(effect.ownRequest());
+    }
+
+    @Override
+    public void forget(final StateEffect.Forget effect) {
+        replace(machine.initialState());
+    }
+
+    private void replace(final S other) {
+        state = other;
+        if (log != null) {
+            log.startOver();
+        }
+    }
+
+    @Override
+    public void relabel(final StateEffect.Relabel effect) {
+        report.onReplicas(effect.set().nodes(), settings.replicas());
+        if (log != null && clients.isDurable()) {
+            log.label(effect.set());
+        }
+    }
+
+    @Override
+    public void keepFile(final StateEffect.KeepFile effect) {
+        if (log != null) {
+            log.keepFile();
+        }
+    }
+}

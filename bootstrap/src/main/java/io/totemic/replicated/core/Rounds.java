@@ -1,0 +1,500 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.core;
+
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.Invariants;
+import io.totemic.protocol.RingId;
+import io.totemic.protocol.group.GroupConfiguration;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Position;
+import java.util.List;
+
+/** The rounds in which replicas agree on a state, and the entries that follow from there; see {@link Replica}. */
+final class Rounds {
+
+    /** How far the members have got on the current ring. */
+    enum Phase {
+        /** The ring is not quorate, or there is none yet. */
+        IDLE,
+        /** The members report which state they have. */
+        AGREEING,
+        /** All have reported, but their states are not enough to continue. */
+        NOT_ENOUGH,
+        /** A state has been chosen, but too few members have it. */
+        TRANSFERRING,
+        /** The chosen state is in force. This replica may still lack it. */
+        IN_FORCE
+    }
+
+    private final GroupMember self;
+    private final ReplicaSettings settings;
+    private final CurrentRing ring;
+    private final Outbox outbox;
+    private final Departures departures;
+    private final CatchUp catchUp;
+    private final Durability durability;
+    private final Custody custody;
+    private final HeldBack held = new HeldBack();
+
+    private Version version;
+    private Phase phase = Phase.IDLE;
+    private List<GroupMember> members = List.of();
+    private Agreement agreement;
+    private Position decidedAt;
+    private boolean hasChosenState;
+    private boolean hasAskedAgain;
+    private int mostNodes;
+    private long storedLife;
+    private long changes;
+    private long opened;
+
+    Rounds(
+            final GroupMember self,
+            final ReplicaSettings settings,
+            final Replica.Past past,
+            final CurrentRing ring,
+            final Outbox outbox,
+            final Departures departures,
+            final CatchUp catchUp) {
+        this.self = self;
+        this.settings = settings;
+        this.ring = ring;
+        this.outbox = outbox;
+        this.departures = departures;
+        this.catchUp = catchUp;
+        storedLife = past.life();
+        final Recovered recovered = past.recovered();
+        version = recovered != null && recovered.version().isKnown()
+                ? recovered.version()
+                : Version.forgotten(storedLife, past.ringSeq());
+        custody = new Custody(version.isKnown() ? recovered.set() : ReplicaSet.of(past.cluster()));
+        durability = new Durability(self.node(), recovered);
+    }
+
+    Version version() {
+        return version;
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    /** Null between rounds. */
+    Agreement agreement() {
+        return agreement;
+    }
+
+    ReplicaSet replicaSet() {
+        return custody.set();
+    }
+
+    /** Whether no state is lost or endangered if this replica leaves now. */
+    boolean isDispensable() {
+        final boolean hasNothing = !version.isKnown()
+                || durability.isOnDisks()
+                || (phase == Phase.IDLE && settings.newLife() == NewLife.WHEN_QUORATE);
+        final boolean haveOthersAll = isServed() && !catchUp.isTransferring() && !ring.isTransitional();
+        return hasNothing || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
+    }
+
+    boolean isBesideOlderBuild() {
+        return durability.isDurable() && ring.configuration() != null && !ring.has(Capability.DURABLE_STATE);
+    }
+
+    boolean isAwaitingIdentity() {
+        return agreement != null && hasDataOfStrangeCluster(agreement.roster());
+    }
+
+    private boolean hasDataOfStrangeCluster(final AgreedRoster roster) {
+        return custody.isStrangeTo(roster) && version.isKnown() && settings.newLife() != NewLife.WHEN_QUORATE;
+    }
+
+    boolean askToBegin() {
+        if (phase != Phase.NOT_ENOUGH || !canWitness() || agreement.missingDisks() > 0) {
+            return false;
+        }
+        outbox.add(new ReplicaMessage.Begin(agreement.round()));
+        return true;
+    }
+
+    /** Whether all nodes of the ring run a build that decides by witnesses. */
+    private boolean canWitness() {
+        return ring.has(Capability.WITNESSES);
+    }
+
+    boolean isServed() {
+        return phase == Phase.IN_FORCE && hasChosenState;
+    }
+
+    private int mostReplicas() {
+        if (custody.set().hasNodes()) {
+            return custody.set().nodes().size();
+        }
+        return settings.newLife() == NewLife.WHEN_QUORATE ? mostNodes : ring.replicas();
+    }
+
+    private boolean isOrdered() {
+        return ring.has(Capability.ORDERED_REQUESTS);
+    }
+
+    /** Puts the requests of this replica back into the outbox that were delivered, and that nobody will apply. */
+    void takeBackHeld() {
+        if (phase == Phase.AGREEING && isOrdered()) {
+            outbox.putBack(held.drainKeeping(self));
+        }
+    }
+
+    void onConfiguration(final MemberEvent.ConfigurationChanged changed, final Effects<ReplicaEffect> out) {
+        final GroupConfiguration next = changed.configuration();
+        if (next.isRegular()) {
+            if (ring.id() != null && !ring.id().equals(next.ringId())) {
+                // Members in another part may have got further on the ring that has ended.
+                giveUpHeld(out);
+                durability.onNextRing();
+            }
+            custody.onConfiguration(next);
+        } else if (isServed() && !ring.isTransitional()) {
+            catchUp.onRingEnded(version, out);
+        }
+        ring.onConfiguration(next);
+        if (next.isRegular() || !changed.joined().isEmpty() || !changed.left().isEmpty()) {
+            startOver(changed.members(), out);
+        }
+    }
+
+    /** The membership has changed: nothing is applied until all members have reported which state they have. */
+    private void startOver(final List<GroupMember> newMembers, final Effects<ReplicaEffect> out) {
+        members = newMembers;
+        departures.retain(newMembers);
+        if (phase == Phase.IN_FORCE) {
+            // Members that had the state have already applied the commands that are held here.
+            giveUpHeld(out);
+        } else {
+            // No member has applied these commands, and members that have just joined have not received them: their
+            // senders send them again.
+            outbox.putBack(held.drainKeeping(self));
+        }
+        phase = ring.isQuorate() ? Phase.AGREEING : Phase.IDLE;
+        forgetRound(out);
+        outbox.forgetRounds();
+        changes++;
+        // The other events of this change are already waiting: one round serves for all of them.
+        out.add(new ReplicaEffect.AwaitMoreChanges(changes));
+    }
+
+    private void forgetRound(final Effects<ReplicaEffect> out) {
+        durability.onRoundOver(out);
+        agreement = null;
+        catchUp.endTransfer(out);
+        hasChosenState = false;
+        hasAskedAgain = false;
+    }
+
+    private void giveUpHeld(final Effects<ReplicaEffect> out) {
+        held.drainKeeping(self).forEach(entry -> out.add(entry.refused(ReplicaEffect.Refusal.UNKNOWN)));
+    }
+
+    void onChangeOver(final long number) {
+        // The last replica that leaves is told that there are no members.
+        if (number == changes && ring.isQuorate() && !ring.isTransitional() && members.indexOf(self) == 0) {
+            open();
+        }
+    }
+
+    void onRoster(final RingId ringId, final AgreedRoster roster, final Effects<ReplicaEffect> out) {
+        if (custody.onRoster(ringId, roster) && ringId.equals(ring.id()) && hasRosters()) {
+            out.add(new ReplicaEffect.AwaitMoreChanges(++changes));
+        }
+    }
+
+    private boolean hasRosters() {
+        return ring.has(Capability.CLUSTER_IDENTITY);
+    }
+
+    private void open() {
+        custody.rosterOf(ring.configuration()).ifPresent(roster -> {
+            opened++;
+            outbox.add(new ReplicaMessage.Open(ring.id().seq(), opened, roster));
+        });
+    }
+
+    void onMessage(
+            final GroupMember sender,
+            final ReplicaMessage message,
+            final Position position,
+            final Effects<ReplicaEffect> out) {
+        if (message instanceof ReplicaMessage.Requests batch) {
+            batch.entries().forEach(entry -> onEntry(sender, entry, out));
+        } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
+            durability.onStored(sender.node(), stored.index());
+            confirm(out);
+        } else if (message instanceof ReplicaMessage.Open open) {
+            onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
+        } else if (message instanceof ReplicaMessage.Tell tell) {
+            onTell(sender, tell, position, out);
+        } else if (message instanceof ReplicaMessage.Chunk chunk) {
+            catchUp.onChunk(sender, chunk, out).ifPresent(content -> onTransferred(chunk.isTail(), content, out));
+        } else if (message instanceof ReplicaMessage.Begin begin) {
+            onBegin(begin, position, out);
+        }
+    }
+
+    boolean isCurrent(final Round round) {
+        return agreement != null && agreement.round().equals(round);
+    }
+
+    private void onEntry(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
+        if (phase == Phase.IN_FORCE && hasChosenState) {
+            apply(sender, entry, out);
+        } else if (phase != Phase.IDLE) {
+            hold(sender, entry);
+        } else if (sender.equals(self)) {
+            out.add(entry.refused(ring.notQuorate()));
+        }
+    }
+
+    private void hold(final GroupMember sender, final Entry entry) {
+        held.add(sender, entry);
+        if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.IN_FORCE && !hasAskedAgain) {
+            hasAskedAgain = true;
+            open();
+        }
+    }
+
+    private void apply(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
+        final boolean isOwn = sender.equals(self);
+        if (!entry.isRead()) {
+            version = version.after(sender, entry.request());
+            final LogEntry.Executed executed = new LogEntry.Executed(version, sender, entry.command());
+            catchUp.onApplied(executed);
+            out.add(new StateEffect.Apply(executed, isOwn ? entry.request() : 0, !ring.isTransitional()));
+        } else if (isOwn && ring.isTransitional()) {
+            out.add(entry.refused(ReplicaEffect.Refusal.RING_CHANGED));
+        } else if (isOwn) {
+            out.add(new StateEffect.Read(entry.request()));
+        }
+    }
+
+    private void onOpen(final Round round, final AgreedRoster told, final Effects<ReplicaEffect> out) {
+        // The roster of an earlier ring may even be that of another cluster.
+        if (phase == Phase.IDLE || (hasRosters() && round.ringSeq() != ring.id().seq())) {
+            return;
+        }
+        if (phase == Phase.IN_FORCE) {
+            giveUpHeld(out);
+        }
+        phase = Phase.AGREEING;
+        forgetRound(out);
+        final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
+        agreement = new Agreement(
+                round, members, ring.replicas(), roster, ring.configuration().capabilities());
+        if (isBesideOlderBuild() || !fitsInto(roster, out)) {
+            // Without this report, no member continues.
+            return;
+        }
+        final boolean isWitnessed = version.isKnown() && custody.isWitnessed();
+        outbox.add(new ReplicaMessage.Tell(
+                round,
+                version,
+                isWitnessed,
+                settings.newLife(),
+                durability.provenance(storedLife != 0),
+                custody.counting(roster, settings.replicas()),
+                ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of()));
+    }
+
+    /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
+    private boolean fitsInto(final AgreedRoster roster, final Effects<ReplicaEffect> out) {
+        if (hasDataOfStrangeCluster(roster)) {
+            if (roster.isSettled()) {
+                disown(Misfit.FOREIGN, out);
+            }
+            return false;
+        }
+        if (custody.isStrangeTo(roster) && roster.isSettled()) {
+            catchUp.forget(out);
+            version = Version.UNKNOWN;
+            storedLife = 0;
+            custody.forget();
+        }
+        if (version.isKnown() && RingId.isYounger(version.epoch(), ring.id().seq())) {
+            // The next start of the node continues above that.
+            out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
+            disown(Misfit.AHEAD, out);
+            return false;
+        }
+        return true;
+    }
+
+    private void disown(final Misfit misfit, final Effects<ReplicaEffect> out) {
+        out.add(new ReplicaEffect.Disown(misfit, agreement.roster().cluster()));
+    }
+
+    private void confirm(final Effects<ReplicaEffect> out) {
+        durability.confirm(out);
+        // In memory, all members have the messages of a round that is decided in a regular configuration.
+        final boolean isKnownToEnough = durability.isDurable() ? durability.isReady() : !ring.isTransitional();
+        if (isServed() && isKnownToEnough && custody.completeChange()) {
+            out.add(new StateEffect.Relabel(custody.set()));
+        }
+    }
+
+    private void onTell(
+            final GroupMember sender,
+            final ReplicaMessage.Tell tell,
+            final Position position,
+            final Effects<ReplicaEffect> out) {
+        if (phase != Phase.AGREEING || !isCurrent(tell.round())) {
+            // Sent before the membership changed.
+            return;
+        }
+        agreement.onTold(sender, tell);
+        if (agreement.isComplete()) {
+            decide(position, out);
+        }
+    }
+
+    private void onBegin(final ReplicaMessage.Begin begin, final Position position, final Effects<ReplicaEffect> out) {
+        if (phase == Phase.NOT_ENOUGH && canWitness() && isCurrent(begin.round())) {
+            agreement.onAskedToBegin();
+            decide(position, out);
+        }
+    }
+
+    private void decide(final Position position, final Effects<ReplicaEffect> out) {
+        if (!agreement.isEnough()) {
+            phase = Phase.NOT_ENOUGH;
+            outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
+            return;
+        }
+        if (agreement.hasUnrelatedState(self)) {
+            disown(Misfit.UNRELATED, out);
+            return;
+        }
+        if (agreement.isDisregarded(self)) {
+            out.add(new StateEffect.KeepFile());
+        }
+        decidedAt = position;
+        if (isOrdered()) {
+            // Earlier requests of their senders may have been lost with the last round.
+            outbox.putBack(held.drainKeeping(self));
+        }
+        if (agreement.isNewLife()) {
+            out.add(new ReplicaEffect.BeginLife(agreement.shortage()));
+        }
+        if (agreement.isFromNothing()) {
+            if (version.isKnown()) {
+                catchUp.forget(out);
+            }
+            version = Version.UNKNOWN;
+            hasChosenState = true;
+            goOn(out);
+            return;
+        }
+        hasChosenState = version.equals(agreement.chosen());
+        if (!agreement.isHeldByAll()) {
+            catchUp.begin(agreement, !hasChosenState, out);
+        }
+        if (agreement.isHeldByAll() || agreement.isHeldByMajority()) {
+            goOn(out);
+        } else {
+            phase = Phase.TRANSFERRING;
+        }
+    }
+
+    private void onTransferred(final boolean isTail, final ByteSource content, final Effects<ReplicaEffect> out) {
+        if (hasChosenState) {
+            if (phase == Phase.TRANSFERRING) {
+                goOn(out);
+            }
+        } else if (!isTail) {
+            catchUp.install(content, agreement.chosen(), out);
+            onCaughtUp(out);
+        } else if (!catchUp.replay(content, agreement.chosen(), out)) {
+            Invariants.check(askForSnapshot(), "the entries from %s do not follow %s", agreement.source(), version);
+        }
+    }
+
+    void onCaughtUp(final Effects<ReplicaEffect> out) {
+        version = agreement.chosen();
+        hasChosenState = true;
+        goOn(out);
+    }
+
+    /** Opens a round that sends a snapshot; false if the others already rely on the memory of this replica. */
+    boolean askForSnapshot() {
+        if (phase == Phase.TRANSFERRING && agreement.durableReplicas() == 0) {
+            return false;
+        }
+        phase = Phase.IN_FORCE;
+        custody.onOutdated();
+        catchUp.onReplayFailed();
+        open();
+        return true;
+    }
+
+    /**
+     * The chosen state is in force. A replica that has it continues from it; one that lacks it does so when it has
+     * received it.
+     */
+    private void goOn(final Effects<ReplicaEffect> out) {
+        phase = Phase.IN_FORCE;
+        if (!hasChosenState) {
+            // The state of this replica is outdated from here on.
+            custody.onOutdated();
+            return;
+        }
+        custody.onInForce(agreement, ring.configuration());
+        mostNodes = Math.max(mostNodes, (int)
+                members.stream().map(GroupMember::node).distinct().count());
+        final Version begun = agreement.isNewLife()
+                ? agreement.newLifeOf(version, decidedAt)
+                : version.inForceOn(ring.id().seq());
+        // The round is an entry itself, so that states of two rings never have the same version.
+        version = begun.after(agreement.round().opener(), agreement.round().number());
+        final LogEntry.Agreed agreed = new LogEntry.Agreed(version, agreement.durableReplicas(), agreement.stayed());
+        catchUp.onApplied(agreed);
+        out.add(new StateEffect.Retain(agreed));
+        out.add(new StateEffect.Relabel(custody.set()));
+        durability.onInForce(version, agreement.durableReplicas(), custody.set());
+        if (!durability.isDurable() && settings.newLife() != NewLife.WHEN_QUORATE) {
+            out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
+        }
+        held.drain((sender, entry) -> apply(sender, entry, out));
+        confirm(out);
+        if (departures.isDeparting()) {
+            // Members that have just joined have not received the announcement.
+            outbox.add(new ReplicaMessage.Depart());
+        }
+    }
+
+    void onStored(final Version stored, final Effects<ReplicaEffect> out) {
+        if (durability.onStoredHere(stored)) {
+            outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
+        }
+        confirm(out);
+    }
+
+    void onLifeStored(final long life) {
+        storedLife = life;
+    }
+
+    Standing standing() {
+        if (ring.isTransitional() || phase == Phase.IDLE) {
+            return phase == Phase.IDLE ? Standing.SUSPENDED : Standing.BETWEEN_RINGS;
+        }
+        if (phase == Phase.NOT_ENOUGH) {
+            return Standing.FORGOTTEN;
+        }
+        final boolean isLifeStored = storedLife == version.life() || settings.newLife() == NewLife.WHEN_QUORATE;
+        return isServed() && isLifeStored && durability.isReady() && !catchUp.isDecoding()
+                ? Standing.SERVING
+                : Standing.CATCHING_UP;
+    }
+}

@@ -1,0 +1,99 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.Replicas;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.PerNode;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.LinkConditions;
+import java.time.Duration;
+
+/** A node that has missed a few writes of a large map receives only those. */
+final class ReturningNodeTest {
+
+    private static final MapSettings<String, byte[]> IN_MEMORY = MapSettings.of(String.class, byte[].class);
+    private static final Duration A_WHILE = Duration.ofSeconds(20);
+    private static final int MISSED = 20;
+    private static final int VALUE_BYTES = 1_000;
+
+    private SimulatedCluster cluster;
+    private PerNode<ReplicatedMap.Command<String, byte[]>> maps;
+
+    @SimulatedTest(seeds = 2)
+    void shouldSendTheTailToAWriterThatWasCutOff(final SimulatedCluster simulated) {
+        open(simulated, IN_MEMORY);
+        // On slow links some of its writes are always under way.
+        cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(20_000_000, 0));
+        on(1).put("moves the token", new byte[1]);
+        for (int i = 0; i < 100; i++) {
+            on(3).put("own", new byte[] {(byte) i});
+            cluster.runFor(Duration.ofMillis(2));
+        }
+        cluster.cut(SimulatedCluster.nodes(3), SimulatedCluster.nodes(1, 2)).runFor(Duration.ofMillis(100));
+        cluster.partition(SimulatedCluster.nodes(1, 2), SimulatedCluster.nodes(3));
+        writeMissed();
+
+        cluster.heal().awaitOneRing();
+
+        assertCaughtUpByTail();
+        cluster.runFor(Duration.ofSeconds(1));
+        assertThat(cluster.await(on(1).get("own"), A_WHILE).orElseThrow().value())
+                .containsExactly(99);
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldSendTheTailToADurableNodeThatRestarts(final SimulatedCluster simulated) {
+        open(simulated, IN_MEMORY.durable());
+        cluster.crash(3);
+        writeMissed();
+
+        cluster.start(3).awaitOneRing();
+
+        assertCaughtUpByTail();
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldSendTheTailFromTheFileAfterABlackout(final SimulatedCluster simulated) {
+        open(simulated, IN_MEMORY.durable());
+        cluster.crash(3);
+        writeMissed();
+
+        cluster.crash(1).crash(2).start(1, 3).awaitOneRing();
+
+        assertCaughtUpByTail();
+    }
+
+    private void open(final SimulatedCluster simulated, final MapSettings<String, byte[]> settings) {
+        cluster = simulated;
+        maps = cluster.spawnOnEach("map", node -> ReplicatedMap.create(node, "it", settings));
+        cluster.start().awaitOneRing();
+        cluster.await(on(3).put("large", new byte[200 * VALUE_BYTES]), A_WHILE);
+        cluster.runFor(Duration.ofSeconds(1));
+    }
+
+    private void writeMissed() {
+        for (int i = 0; i < MISSED; i++) {
+            cluster.await(on(1).put("missed/" + i, new byte[VALUE_BYTES]), A_WHILE);
+        }
+    }
+
+    private void assertCaughtUpByTail() {
+        assertThat(cluster.await(on(3).read(), Duration.ofSeconds(1)).startingWith("missed/"))
+                .hasSize(MISSED);
+        final Replicas.CaughtUp how =
+                cluster.totemic(3).replicas().lastCatchUp("totemic.map/it").orElseThrow();
+        assertThat(how.isSnapshot()).isFalse();
+        assertThat(how.bytes()).isBetween(1L * MISSED * VALUE_BYTES, 2L * MISSED * VALUE_BYTES);
+    }
+
+    private ReplicatedMap<String, byte[]> on(final int node) {
+        return ReplicatedMap.of(maps.on(node));
+    }
+}
