@@ -85,7 +85,7 @@ public final class PendingCalls {
                 ifUnwanted.run();
                 return;
             }
-            callbacks.execute(() -> {
+            answers.execute(() -> {
                 discount(bytes);
                 if (!complete(answer)) {
                     ifUnwanted.run();
@@ -111,6 +111,7 @@ public final class PendingCalls {
     private final Set<Call<?>> unanswered = new LinkedHashSet<>();
     private final CompletableFuture<Done> stopped = new CompletableFuture<>();
     private volatile Executor callbacks = Runnable::run;
+    private volatile Executor answers = Runnable::run;
     private volatile String refusal;
     private int count;
     private long pendingBytes;
@@ -136,7 +137,13 @@ public final class PendingCalls {
 
     /** Sets the threads that complete replies. */
     public void callBackOn(final Executor executor) {
+        callBackOn(executor, executor);
+    }
+
+    /** The same, with an executor of their own for answers. */
+    public void callBackOn(final Executor executor, final Executor ofAnswers) {
         callbacks = executor;
+        answers = ofAnswers;
     }
 
     /** Runs application code. */

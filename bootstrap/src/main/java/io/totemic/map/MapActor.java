@@ -6,6 +6,7 @@ package io.totemic.map;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.Receipts;
@@ -79,6 +80,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final SharedReads<K, V> reads;
     private final Destruction<K, V> destruction;
     private final Receipts receipts;
+    private final CallbackBatches answers;
     private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
     private final TickTimer<K, V> ticks;
     private final List<MapCalls<K, V>> handles = new ArrayList<>();
@@ -121,12 +123,22 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         watchers = new Subscribers<>(receipts, (before, now) -> MapEvents.between(before, now, codec));
         destruction = new Destruction<>(timers, replica, settings.patience());
         ticks = new TickTimer<>(timers);
+        answers = settings.hasDirectCallbacks()
+                ? new CallbackBatches(Runnable::run, Duration.ZERO)
+                : CallbackBatches.of(context.getSystem());
     }
 
     @Override
     public Receive<Command<K, V>> createReceive() {
         return newReceiveBuilder()
-                .onAnyMessage(this::onMessage)
+                .onAnyMessage(message -> {
+                    answers.beginStep();
+                    try {
+                        return onMessage(message);
+                    } finally {
+                        answers.endStep();
+                    }
+                })
                 .onSignal(PostStop.class, signal -> {
                     end(users.hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
                     watchers.flush();
@@ -167,7 +179,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             read.replyTo().tell(latest.map());
         } else if (message instanceof Attach<K, V> attach) {
             handles.add(attach.handle());
-            attach.handle().onAttached(codec, Callbacks.of(getContext().getSystem()));
+            attach.handle().onAttached(codec, Callbacks.of(getContext().getSystem()), answers);
             attach.handle().show(latest.map());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));

@@ -44,9 +44,9 @@ final class MapCalls<K, V> {
         this.codec = codec;
     }
 
-    void onAttached(final EntryCodec<K, V> ofActor, final Executor callbacks) {
+    void onAttached(final EntryCodec<K, V> ofActor, final Executor callbacks, final Executor answers) {
         codec = ofActor;
-        pending.callBackOn(callbacks);
+        pending.callBackOn(callbacks, answers);
     }
 
     void show(final Snapshot<K, V> now) {

@@ -13,7 +13,9 @@ import io.totemic.replicated.Patience;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -35,23 +37,30 @@ public final class MapSettings<K, V> {
     private static final ReplicationSettings<MapState, MapCommand> IN_MEMORY =
             ReplicationSettings.of(MapCodecs.COMMANDS, MapCodecs.STATES);
 
+    private enum Option {
+        DIRECT_CALLBACKS
+    }
+
     private final Function<TotemicNode, PayloadCodec<K>> keys;
     private final Function<TotemicNode, PayloadCodec<V>> values;
     private final long limitBytes;
     private final Duration patience;
     private final ReplicationSettings<MapState, MapCommand> replication;
+    private final Set<Option> options;
 
     private MapSettings(
             final Function<TotemicNode, PayloadCodec<K>> keys,
             final Function<TotemicNode, PayloadCodec<V>> values,
             final long limitBytes,
             final Duration patience,
-            final ReplicationSettings<MapState, MapCommand> replication) {
+            final ReplicationSettings<MapState, MapCommand> replication,
+            final Set<Option> options) {
         this.keys = keys;
         this.values = values;
         this.limitBytes = limitBytes;
         this.patience = Patience.checked(patience);
         this.replication = replication;
+        this.options = options;
     }
 
     /** Keys and values that are serialised like messages of a group; see {@link TotemicNode#codecOf}. */
@@ -67,14 +76,14 @@ public final class MapSettings<K, V> {
     /** The same with keys and values of generic types. */
     public static <K, V> MapSettings<K, V> of(final PayloadType<K> keys, final PayloadType<V> values) {
         return new MapSettings<>(
-                node -> node.codecOf(keys), node -> node.codecOf(values), LIMIT_BYTES, PATIENCE, IN_MEMORY);
+                node -> node.codecOf(keys), node -> node.codecOf(values), LIMIT_BYTES, PATIENCE, IN_MEMORY, Set.of());
     }
 
     /** Keys and values with these codecs. */
     public static <K, V> MapSettings<K, V> of(final PayloadCodec<K> keys, final PayloadCodec<V> values) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(values, "values");
-        return new MapSettings<>(node -> keys, node -> values, LIMIT_BYTES, PATIENCE, IN_MEMORY);
+        return new MapSettings<>(node -> keys, node -> values, LIMIT_BYTES, PATIENCE, IN_MEMORY, Set.of());
     }
 
     /**
@@ -87,7 +96,7 @@ public final class MapSettings<K, V> {
         if (bytes < 1 || bytes > LIMIT_MOST_BYTES) {
             throw new IllegalArgumentException("limitBytes is " + bytes + ", must be 1.." + LIMIT_MOST_BYTES);
         }
-        return new MapSettings<>(keys, values, bytes, patience, replication);
+        return new MapSettings<>(keys, values, bytes, patience, replication, options);
     }
 
     /**
@@ -100,7 +109,7 @@ public final class MapSettings<K, V> {
 
     /** Another name of {@link #withTimeout}. */
     public MapSettings<K, V> withPatience(final Duration atMost) {
-        return new MapSettings<>(keys, values, limitBytes, atMost, replication);
+        return new MapSettings<>(keys, values, limitBytes, atMost, replication, options);
     }
 
     /**
@@ -108,7 +117,7 @@ public final class MapSettings<K, V> {
      * {@code totemic.replicas.new-life}.
      */
     public MapSettings<K, V> withNewLife(final NewLife when) {
-        return new MapSettings<>(keys, values, limitBytes, patience, replication.withNewLife(when));
+        return new MapSettings<>(keys, values, limitBytes, patience, replication.withNewLife(when), options);
     }
 
     /**
@@ -116,12 +125,31 @@ public final class MapSettings<K, V> {
      * disk. See {@link ReplicationSettings#durable()}.
      */
     public MapSettings<K, V> durable() {
-        return new MapSettings<>(keys, values, limitBytes, patience, replication.durable());
+        return new MapSettings<>(keys, values, limitBytes, patience, replication.durable(), options);
     }
 
     /** The same, with another length of the log; see {@link ReplicationSettings#durable(long)}. */
     public MapSettings<K, V> durable(final long logBytes) {
-        return new MapSettings<>(keys, values, limitBytes, patience, replication.durable(logBytes));
+        return new MapSettings<>(keys, values, limitBytes, patience, replication.durable(logBytes), options);
+    }
+
+    /**
+     * A copy for a map that completes futures on its own thread, which saves two thread switches in each call. Use it
+     * only if all callbacks are short and never wait: the map stands still meanwhile, so one that waits for a map or a
+     * lock may wait for ever. Listeners still have threads of their own. Nodes may differ in this setting.
+     */
+    public MapSettings<K, V> withDirectCallbacks() {
+        return with(Option.DIRECT_CALLBACKS);
+    }
+
+    private MapSettings<K, V> with(final Option option) {
+        final Set<Option> all = EnumSet.of(option);
+        all.addAll(options);
+        return new MapSettings<>(keys, values, limitBytes, patience, replication, all);
+    }
+
+    boolean hasDirectCallbacks() {
+        return options.contains(Option.DIRECT_CALLBACKS);
     }
 
     EntryCodec<K, V> codec(final TotemicNode node) {

@@ -30,7 +30,9 @@ final class Clients<S, R> {
     /** A state or null, and the request of this replica that is answered there, or 0. */
     private record Step<S, R>(S state, Place place, long request, R result, int bytes) {}
 
-    private final Map<Long, Consumer<Answer<R>>> executing = new HashMap<>();
+    /** By the number of their first request; the others follow it. */
+    private final TreeMap<Long, Batch<R>> executing = new TreeMap<>();
+
     private final Map<Long, Consumer<Answer<S>>> reading = new HashMap<>();
     private final ArrayDeque<Step<S, R>> unconfirmed = new ArrayDeque<>();
     private final List<Runnable> replies = new ArrayList<>();
@@ -80,8 +82,8 @@ final class Clients<S, R> {
         isDurable = true;
     }
 
-    void addCommand(final long request, final Consumer<Answer<R>> client) {
-        executing.put(request, client);
+    void addCommands(final long firstRequest, final Batch<R> batch) {
+        executing.put(firstRequest, batch);
     }
 
     void addRead(final long request, final Consumer<Answer<S>> client) {
@@ -154,9 +156,12 @@ final class Clients<S, R> {
 
     /** Answers all requests, because the replica has ended. */
     void end(final String reason) {
-        new TreeMap<>(executing).values().forEach(client -> reply(client, new Unknown<>(reason)));
+        while (!executing.isEmpty()) {
+            answerCommand(
+                    executing.firstKey() + executing.firstEntry().getValue().firstOpen(), new Unknown<>(reason));
+        }
         new TreeMap<>(reading).values().forEach(client -> reply(client, new ReplicatedStateMachine.Refused<>(reason)));
-        executing.clear();
+
         reading.clear();
         unconfirmed.clear();
     }
@@ -166,11 +171,22 @@ final class Clients<S, R> {
         if (request == 0) {
             return;
         }
-        final Consumer<Answer<R>> client = executing.remove(request);
-        if (client != null) {
-            reply(client, toCommand);
+        final Consumer<Answer<S>> reader = reading.remove(request);
+        if (reader == null) {
+            answerCommand(request, toCommand);
         } else {
-            reply(reading.remove(request), toRead);
+            reply(reader, toRead);
+        }
+    }
+
+    void answerCommand(final long request, final Answer<R> answer) {
+        final Map.Entry<Long, Batch<R>> found = executing.floorEntry(request);
+        final Batch<R> batch = found.getValue();
+        if (batch.answer((int) (request - found.getKey()), answer)) {
+            replies.add(batch::send);
+        }
+        if (batch.firstOpen() < 0) {
+            executing.remove(found.getKey());
         }
     }
 

@@ -27,6 +27,7 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -109,7 +110,10 @@ public final class Repeater<S, C, R, M> {
 
     private record Named<S, R>(Answer<Result<R>> answer) implements Signal<S, R> {}
 
-    private record Answered<S, R>(Series series, long number, Answer<Result<R>> answer) implements Signal<S, R> {}
+    private record Answered<S, R>(Series series, List<Long> numbers, List<Batch.Answered<Result<R>>> answers)
+            implements Signal<S, R> {}
+
+    private record SendDue<S, R>() implements Signal<S, R> {}
 
     private record Observed<S, R>(Observation<Remembered<S, R>> observation) implements Signal<S, R> {}
 
@@ -145,6 +149,7 @@ public final class Repeater<S, C, R, M> {
     private Series series = new Series();
     private long sentUpTo;
     private int inFlight;
+    private boolean isSendDue;
     private boolean isSeriesOver;
     private boolean hasProgressed;
 
@@ -200,7 +205,11 @@ public final class Repeater<S, C, R, M> {
             calls.put(lastNumber, new Call(request));
             bytes += request.bytes();
             patience.onCall();
-            send();
+            if (!isSendDue) {
+                // After the calls that are in the mailbox now.
+                isSendDue = true;
+                toSelf.accept(new SendDue<>());
+            }
         }
         return lastNumber;
     }
@@ -214,6 +223,7 @@ public final class Repeater<S, C, R, M> {
 
     /** Reads at a place in the order, without repetition. The client runs on the replica. */
     public void read(final Consumer<Answer<S>> client) {
+        send();
         replica.tell(new CallRead<>(answer -> client.accept(
                 answer instanceof Done<Remembered<S, R>> done
                         ? new Done<>(done.result().state(), done.place())
@@ -222,6 +232,7 @@ public final class Repeater<S, C, R, M> {
 
     /** Asks all replicas to erase their state. The replica passes on why it could not ask, or else nothing. */
     public void destroy(final Consumer<String> refusal) {
+        send();
         replica.tell(new ReplicatedStateMachine.Destroy<>(refusal));
     }
 
@@ -259,8 +270,10 @@ public final class Repeater<S, C, R, M> {
         if (signal instanceof Answered<S, R> answered) {
             // Otherwise it is from before a supervisor restarted the actor.
             if (answered.series.equals(series)) {
-                onAnswer(answered.number, answered.answer);
+                answered.answers.forEach(each -> onAnswer(answered.numbers.get(each.index()), each.answer()));
             }
+        } else if (signal instanceof SendDue<S, R>) {
+            isSendDue = false;
         } else if (signal instanceof Observed<S, R> observed) {
             onObserved(observed.observation);
         } else if (signal instanceof Named<S, R> named) {
@@ -330,27 +343,33 @@ public final class Repeater<S, C, R, M> {
     }
 
     private void send() {
-        while (!isSeriesOver && inFlight < IN_FLIGHT_MAX && isServing() && !name.equals(Place.NONE)) {
-            final Map.Entry<Long, Call> next = calls.higherEntry(sentUpTo);
-            if (next == null) {
-                return;
+        if (calls.isEmpty() || !isServing() || name.equals(Place.NONE)) {
+            return;
+        }
+        final long heardBelow = calls.firstKey() * REVISIONS_MAX;
+        final List<Long> numbers = new ArrayList<>();
+        final List<Numbered<C>> commands = new ArrayList<>();
+        for (final Map.Entry<Long, Call> next : calls.tailMap(sentUpTo, false).entrySet()) {
+            if (isSeriesOver || inFlight == IN_FLIGHT_MAX) {
+                break;
             }
-            final long number = next.getKey();
             final Call call = next.getValue();
-            final Series current = series;
-            sentUpTo = number;
+            sentUpTo = next.getKey();
             inFlight++;
             call.isInFlight = true;
-            replica.tell(new CallInOrder<>(
-                    current,
-                    new Numbered<>(
-                            name,
-                            number * REVISIONS_MAX + call.revisions,
-                            calls.firstKey() * REVISIONS_MAX,
-                            call.mayBeExecuted,
-                            call.request.command(latest)),
-                    answer -> toSelf.accept(new Answered<>(current, number, answer))));
+            numbers.add(next.getKey());
+            commands.add(new Numbered<>(
+                    name,
+                    sentUpTo * REVISIONS_MAX + call.revisions,
+                    heardBelow,
+                    call.mayBeExecuted,
+                    call.request.command(latest)));
             isSeriesOver = call.request.isProvisional();
+        }
+        if (!commands.isEmpty()) {
+            final Series current = series;
+            replica.tell(new CallInOrder<>(
+                    current, commands, answers -> toSelf.accept(new Answered<>(current, numbers, answers))));
         }
     }
 

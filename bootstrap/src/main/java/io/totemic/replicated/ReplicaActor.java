@@ -7,7 +7,6 @@ package io.totemic.replicated;
 import com.typesafe.config.Config;
 import io.totemic.ByteGroup;
 import io.totemic.Replicas;
-import io.totemic.UnsendableMessageException;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
@@ -15,16 +14,11 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
-import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
-import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
-import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Destroy;
 import io.totemic.replicated.ReplicatedStateMachine.Erased;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
-import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
@@ -34,11 +28,8 @@ import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
-import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
-import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.SnapshotStep;
-import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedStateMachine.WriteAgain;
 import io.totemic.replicated.core.LogTail;
@@ -54,7 +45,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.agrona.LangUtil;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -68,6 +58,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** A replica that has joined its group: passes its inputs to {@link Replica}, and applies the effects. */
 final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> implements ReplicaEffect.Handler {
+
+    /** Each report of consumed events wakes the ring loop. */
+    private static final int CONSUMED_AT_ONCE = 16;
 
     private static final Duration WRITTEN_AGAIN_AFTER = Duration.ofSeconds(2);
 
@@ -89,6 +82,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final PrimaryGate gate;
     private final boolean needsPrimary;
 
+    private final Admission<S, C, R> admission;
     private final Snapshots<S> snapshots;
     private final LocalState<S, C, R> local;
 
@@ -96,9 +90,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final StateLog<S> log;
 
     private long consumedBytes;
+    private int consumedEvents;
     private boolean hasChanged;
     private boolean isMember;
-    private Series series = new Series();
+
     private Capabilities capabilities = Capabilities.NONE;
 
     /** Why this replica will never serve again; empty if it may. */
@@ -166,6 +161,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 timers,
                 settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver(),
                 report);
+        admission = new Admission<>(self, settings, core, clients, this);
         needsPrimary = newLife == NewLife.WHEN_QUORATE;
         gate = new PrimaryGate(replicas);
         audience = new Audience<>(context);
@@ -198,7 +194,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         try {
-            onClient(message);
+            admission.on(message);
+            audience.on(message);
+            if (message instanceof ReadLocal<S, C, R> read) {
+                read.replyTo().tell(view());
+            }
             if (ended.isEmpty()) {
                 onInput(message);
                 applyEffects();
@@ -208,6 +208,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 end(erased.outcome());
                 resources.close();
             }
+            clients.sendReplies();
             return this;
         } catch (final Throwable thrown) {
             final String reason = "the state machine has failed: " + thrown;
@@ -219,35 +220,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void end(final String reason) {
         ended = reason;
+        admission.end(ended);
         resources.registration().status(false, reason);
         // Results go first: who observes the end gives up all commands that are open.
         clients.end(reason);
         clients.sendReplies();
         publish();
         handOver.complete();
-    }
-
-    private void onClient(final Command<S, C, R> message) {
-        if (message instanceof Execute<S, C, R> execute) {
-            onExecute(execute.command(), execute.replyTo()::tell);
-        } else if (message instanceof CallExecute<S, C, R> call) {
-            onExecute(call.command(), call.client());
-        } else if (message instanceof ReadOrdered<S, C, R> read) {
-            onRead(read.replyTo()::tell);
-        } else if (message instanceof CallRead<S, C, R> call) {
-            onRead(call.client());
-        } else if (message instanceof CallInOrder<S, C, R> call) {
-            series = call.series();
-            if (ended.isEmpty() && (series.isBroken() || core.standing() != Standing.SERVING)) {
-                series.add(call.client()).accept(new TryAgain<>());
-            } else {
-                onExecute(call.command(), series.add(call.client()));
-            }
-        } else if (message instanceof ReadLocal<S, C, R> read) {
-            read.replyTo().tell(view());
-        } else {
-            audience.on(message);
-        }
     }
 
     private void onInput(final Command<S, C, R> message) {
@@ -283,7 +262,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof Joined<S, C, R> joined) {
             throw new IllegalStateException("joined group " + joined.group().name() + " twice");
         }
-        if (series.hasUnanswered()) {
+        if (admission.isInSeries()) {
             core.withdrawWaiting(effects);
         }
     }
@@ -318,58 +297,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (command instanceof Replicas.Begin begin) {
             begin.isNeeded().complete(core.onBegin(effects));
         } else if (command instanceof Replicas.Export export) {
-            onRead(answer -> Backups.answer(export, answer, group.name(), core.version(), settings.states()));
+            admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), settings.states()));
         } else if (command instanceof Replicas.Depart depart) {
             handOver.begin(depart.gone());
             core.onDepart(effects);
-        }
-    }
-
-    /** Answers the client if no request can be taken now. */
-    private <T> boolean isRefused(final Consumer<Answer<T>> client) {
-        if (ended.isEmpty() && clients.unconfirmedBytes() <= settings.waitingBytesMax()) {
-            return false;
-        }
-        client.accept(ended.isEmpty() ? new TryAgain<>(Reasons.DISKS_BEHIND) : new Refused<>(ended));
-        return true;
-    }
-
-    private void onRead(final Consumer<Answer<S>> client) {
-        if (isRefused(client)) {
-            return;
-        }
-        final long request = core.nextRequest();
-        clients.addRead(request, client);
-        gather();
-        core.onReadOrdered(request, effects);
-    }
-
-    private void onExecute(final C given, final Consumer<Answer<R>> client) {
-        if (isRefused(client)) {
-            return;
-        }
-        final byte[] command;
-        try {
-            command = settings.commands().encode(given);
-        } catch (final RuntimeException e) {
-            client.accept(new Refused<>(e instanceof UnsendableMessageException ? e.getMessage() : e.toString()));
-            return;
-        }
-        if (command.length > settings.waitingBytesMax() / 2) {
-            client.accept(new Refused<>("the command has " + command.length + " bytes, must have at most "
-                    + settings.waitingBytesMax() / 2));
-            return;
-        }
-        final long request = core.nextRequest();
-        clients.addCommand(request, client);
-        gather();
-        core.onExecute(request, command, effects);
-    }
-
-    /** The requests that are in the mailbox now go in one message, which reaches one visit of the token. */
-    private void gather() {
-        if (core.beginGathering()) {
-            getContext().getSelf().tell(new Gathered<>());
         }
     }
 
@@ -399,6 +330,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 report.updateReadiness();
             }
         }
+        consumedEvents++;
         consumedBytes += ByteGroup.windowBytesOf(event);
     }
 
@@ -433,9 +365,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (stateBytes > 0) {
             core.onStateBytes(stateBytes);
         }
-        if (consumedBytes > 0 && !local.isFull()) {
+        if ((consumedEvents >= CONSUMED_AT_ONCE || consumedBytes > settings.windowBytes() / CONSUMED_AT_ONCE)
+                && !local.isFull()) {
             group.consumed(consumedBytes);
             consumedBytes = 0;
+            consumedEvents = 0;
         }
         if (log != null && log.isWriteDue() && ended.isEmpty()) {
             getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
@@ -444,7 +378,6 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             hasChanged = false;
             publish();
         }
-        clients.sendReplies();
     }
 
     private void replay() {
@@ -502,6 +435,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     public void erase(final ReplicaEffect.Erase effect) {
         // The audience hears of it when the files are gone.
         ended = Observation.DESTROYED;
+        admission.end(ended);
         report.onDestroyed();
         group.leave();
         local.discard();

@@ -16,6 +16,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.storage.RecordFiles;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorIdentity;
@@ -109,7 +110,8 @@ public final class ReplicatedStateMachine {
 
     record Observe<S, C, R>(Consumer<Observation<S>> observer) implements Command<S, C, R> {}
 
-    record CallInOrder<S, C, R>(Series series, C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
+    record CallInOrder<S, C, R>(Series series, List<C> commands, Consumer<List<Batch.Answered<R>>> client)
+            implements Command<S, C, R> {}
 
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
 

@@ -5,7 +5,6 @@
 package io.totemic.replicated;
 
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import java.util.function.Consumer;
 
 /** Commands of which none may be executed after an earlier one has failed. Only the replica reads and changes this. */
 final class Series {
@@ -20,14 +19,13 @@ final class Series {
         return unanswered > 0;
     }
 
-    /** Adds a command, and returns what must receive its answer. */
-    <R> Consumer<Answer<R>> add(final Consumer<Answer<R>> client) {
-        unanswered++;
-        return answer -> {
-            unanswered--;
-            isBroken |= !isFinal(answer);
-            client.accept(answer);
-        };
+    void onAdded(final int commands) {
+        unanswered += commands;
+    }
+
+    void onAnswered(final Answer<?> answer) {
+        unanswered--;
+        isBroken |= !isFinal(answer);
     }
 
     /** Whether it is useless to repeat a command with this answer. */

@@ -179,9 +179,10 @@ public final class Replica {
 
     // Requests of clients.
 
-    /** The number for the next request. */
-    public long nextRequest() {
-        return ++requests;
+    /** Reserves numbers for so many requests, and returns the first. */
+    public long nextRequests(final int count) {
+        requests += count;
+        return requests - count + 1;
     }
 
     /** Requests wait from now until {@link #onGathered}; false if they do already. */

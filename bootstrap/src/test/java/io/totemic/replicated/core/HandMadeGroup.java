@@ -80,14 +80,14 @@ final class HandMadeGroup {
         }
 
         long execute(final String command) {
-            final long request = core.nextRequest();
+            final long request = core.nextRequests(1);
             core.onExecute(request, command.getBytes(StandardCharsets.UTF_8), effects);
             settle();
             return request;
         }
 
         long read() {
-            final long request = core.nextRequest();
+            final long request = core.nextRequests(1);
             core.onReadOrdered(request, effects);
             settle();
             return request;

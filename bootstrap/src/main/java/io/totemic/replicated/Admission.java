@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.UnsendableMessageException;
+import io.totemic.protocol.Effects;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
+import io.totemic.replicated.ReplicatedStateMachine.CallRead;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Execute;
+import io.totemic.replicated.ReplicatedStateMachine.Gathered;
+import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.core.Replica;
+import io.totemic.replicated.core.ReplicaEffect;
+import io.totemic.replicated.core.Standing;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Turns the calls of clients into requests of the core, or answers those that cannot be taken. */
+final class Admission<S, C, R> {
+
+    private final ActorRef<Command<S, C, R>> self;
+    private final ReplicationSettings<S, C> settings;
+    private final Replica core;
+    private final Clients<S, R> clients;
+    private final ReplicaEffect.Handler handler;
+    private final Effects<ReplicaEffect> effects = new Effects<>();
+    private Series series = new Series();
+    private String ended = "";
+
+    Admission(
+            final ActorRef<Command<S, C, R>> self,
+            final ReplicationSettings<S, C> settings,
+            final Replica core,
+            final Clients<S, R> clients,
+            final ReplicaEffect.Handler handler) {
+        this.self = self;
+        this.settings = settings;
+        this.core = core;
+        this.clients = clients;
+        this.handler = handler;
+    }
+
+    /** Refuses all further calls. */
+    void end(final String reason) {
+        ended = reason;
+    }
+
+    /** Whether requests are open that must not overtake each other. */
+    boolean isInSeries() {
+        return series.hasUnanswered();
+    }
+
+    /** Handles the message if it is a call. */
+    void on(final Command<S, C, R> message) {
+        if (message instanceof CallInOrder<S, C, R> call) {
+            executeInOrder(call);
+        } else if (message instanceof Execute<S, C, R> execute) {
+            execute(execute.command(), execute.replyTo()::tell);
+        } else if (message instanceof CallExecute<S, C, R> call) {
+            execute(call.command(), call.client());
+        } else if (message instanceof ReadOrdered<S, C, R> read) {
+            read(read.replyTo()::tell);
+        } else if (message instanceof CallRead<S, C, R> call) {
+            read(call.client());
+        }
+    }
+
+    void read(final Consumer<Answer<S>> client) {
+        if (isRefusing()) {
+            client.accept(refusal());
+            return;
+        }
+        final long request = core.nextRequests(1);
+        clients.addRead(request, client);
+        gather();
+        core.onReadOrdered(request, effects);
+        effects.drainTo(ReplicaEffect::applyTo, handler);
+    }
+
+    private void execute(final C command, final Consumer<Answer<R>> client) {
+        final long request = core.nextRequests(1);
+        clients.addCommands(request, Batch.ofOne(client));
+        submit(request, command);
+    }
+
+    private void executeInOrder(final CallInOrder<S, C, R> call) {
+        series = call.series();
+        long request = core.nextRequests(call.commands().size());
+        clients.addCommands(request, new Batch<>(series, call.commands().size(), call.client()));
+        for (final C command : call.commands()) {
+            if (ended.isEmpty() && (series.isBroken() || core.standing() != Standing.SERVING)) {
+                clients.answerCommand(request, new TryAgain<>());
+            } else {
+                submit(request, command);
+            }
+            request++;
+        }
+    }
+
+    private void submit(final long request, final C given) {
+        if (isRefusing()) {
+            clients.answerCommand(request, refusal());
+            return;
+        }
+        final byte[] command;
+        try {
+            command = settings.commands().encode(given);
+        } catch (final RuntimeException e) {
+            clients.answerCommand(
+                    request, new Refused<>(e instanceof UnsendableMessageException ? e.getMessage() : e.toString()));
+            return;
+        }
+        final int mostBytes = settings.waitingBytesMax() / 2;
+        if (command.length > mostBytes) {
+            clients.answerCommand(
+                    request,
+                    new Refused<>("the command has " + command.length + " bytes, must have at most " + mostBytes));
+            return;
+        }
+        gather();
+        core.onExecute(request, command, effects);
+        // At once, because a refusal must stop the rest of a series.
+        effects.drainTo(ReplicaEffect::applyTo, handler);
+    }
+
+    private boolean isRefusing() {
+        return !ended.isEmpty() || clients.unconfirmedBytes() > settings.waitingBytesMax();
+    }
+
+    private <T> Answer<T> refusal() {
+        return ended.isEmpty() ? new TryAgain<>(Reasons.DISKS_BEHIND) : new Refused<>(ended);
+    }
+
+    /** The requests that are in the mailbox now go in one message, which reaches one visit of the token. */
+    private void gather() {
+        if (core.beginGathering()) {
+            self.tell(new Gathered<>());
+        }
+    }
+}
