@@ -127,7 +127,9 @@ final class AeronSession implements AutoCloseable {
     private static MediaDriver.Context driverContext(
             final LinkPort port, final LinkErrorLog errors, final Path directory) {
         final AtomicReference<LinkSendEndpoint> sender = new AtomicReference<>();
+        final DriverClock clock = new DriverClock(System::nanoTime);
         return new MediaDriver.Context()
+                .nanoClock(clock)
                 .aeronDirectoryName(directory.resolve("driver").toString())
                 .threadingMode(ThreadingMode.INVOKER)
                 .asyncExecutorEnabled(false)
@@ -153,7 +155,7 @@ final class AeronSession implements AutoCloseable {
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(CLIENT_LIVENESS_NS))
                 .reResolutionCheckIntervalNs(TIMER_INTERVAL_NS)
                 .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
-                        new GuardedReceiveEndpoint(channel, dispatcher, status, context, port, sender::get))
+                        new GuardedReceiveEndpoint(channel, dispatcher, status, context, port, clock, sender::get))
                 .sendChannelEndpointSupplier((channel, status, context) -> {
                     sender.set(new LinkSendEndpoint(channel, status, context, port));
                     return sender.get();

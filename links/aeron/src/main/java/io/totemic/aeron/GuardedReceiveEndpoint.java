@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.agrona.BitUtil;
-import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -37,7 +36,8 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
     private final LinkPort port;
     private final LinkCounters counters;
     private final Supplier<LinkSendEndpoint> sender;
-    private final CachedNanoClock clock;
+    private final DriverClock clock;
+    private final DataPacketDispatcher streams;
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
     private final StatusMessageFlyweight report = new StatusMessageFlyweight();
@@ -52,12 +52,14 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             final AtomicCounter status,
             final MediaDriver.Context context,
             final LinkPort port,
+            final DriverClock clock,
             final Supplier<LinkSendEndpoint> sender) {
         super(channel, dispatcher, status, context);
         this.port = port;
         this.counters = port.counters();
         this.sender = sender;
-        this.clock = context.receiverCachedNanoClock();
+        this.clock = clock;
+        streams = dispatcher;
     }
 
     /**
@@ -136,7 +138,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private void onMalformed() {
         counters.increment(LinkCounters.Counter.MALFORMED_DATAGRAMS);
-        port.strangers().onUnknown(source, clock.nanoTime());
+        port.strangers().onUnknown(source, clock.realNs());
     }
 
     /** Handles the first frame, or row of data frames. Returns its length in bytes, 0 if no peer sends such a frame. */
@@ -145,7 +147,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             case HeaderFlyweight.HDR_TYPE_DATA, HeaderFlyweight.HDR_TYPE_PAD -> takeData(length);
             case HeaderFlyweight.HDR_TYPE_SETUP -> takeSetup(length);
             case HeaderFlyweight.HDR_TYPE_SM -> takeReport(length);
-            case HeaderFlyweight.HDR_TYPE_EXT -> port.onOwnFrame(frames, length, source, clock.nanoTime());
+            case HeaderFlyweight.HDR_TYPE_EXT -> port.onOwnFrame(frames, length, source, clock.realNs());
             default -> passOver(length);
         };
     }
@@ -156,8 +158,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             if (port.reader().areCopiesArriving()) {
                 insertEach(row);
             } else {
-                data.wrap(frames);
-                super.onDataPacket(data, frames, row, source, 0);
+                insert(frames, row);
             }
         }
         return row;
@@ -171,9 +172,17 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             // Heartbeats and padding are a header alone, at the end of their row.
             final int bytes = aligned == 0 ? row - at : Math.min(aligned, row - at);
             single.wrap(frames, at, bytes);
-            data.wrap(single);
-            super.onDataPacket(data, single, bytes, source, 0);
+            insert(single, bytes);
             at += bytes;
+        }
+    }
+
+    private void insert(final UnsafeBuffer row, final int bytes) {
+        data.wrap(row);
+        if (super.onDataPacket(data, row, bytes, source, 0) == 0) {
+            // Aeron ignores a sender for a second after it has given up on it.
+            streams.removeCoolDown(data.sessionId(), data.streamId());
+            super.onDataPacket(data, row, bytes, source, 0);
         }
     }
 
@@ -213,12 +222,12 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
     private boolean isOfPeer(final int session, final int bytes) {
         final int peer = port.sessionIds().peerOf(session);
         if (peer != SessionIds.NOBODY) {
-            port.onHeard(peer, source, bytes, clock.nanoTime());
+            port.onHeard(peer, source, bytes, clock.realNs());
             return true;
         }
         if (!port.sessionIds().isOwn(session)) {
             counters.increment(LinkCounters.Counter.FOREIGN_SESSIONS);
-            port.strangers().onUnlisted(source, clock.nanoTime());
+            port.strangers().onUnlisted(source, clock.realNs());
         }
         return false;
     }
