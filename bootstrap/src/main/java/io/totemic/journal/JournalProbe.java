@@ -47,6 +47,8 @@ public final class JournalProbe implements RingProbe {
         return switch (input) {
             case START -> "this node has started";
             case LEAVE -> "a node has left in an orderly way";
+            case NODE_SILENT -> "a node does not answer";
+            case LEASE_ENDED -> "the quorum lease has ended, or its term has changed";
             case NODE_ENDED -> "the process of a node has ended";
             case TOKEN_LOST -> "the token was lost";
             case FAILED_TO_RECEIVE -> "this node fails to receive messages";

@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.TotemicNode;
 import io.totemic.lock.core.Absentees;
+import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumLease;
@@ -16,6 +17,7 @@ import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -34,6 +36,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class RingWatch<M> {
 
     private static final Duration LOOK_FOR_ENDED_INTERVAL = Duration.ofMillis(20);
+    private static final Duration LOOK_FOR_LEASE_INTERVAL = Duration.ofMillis(10);
 
     /** What the locks of a node are worth. */
     enum Standing {
@@ -60,6 +63,8 @@ final class RingWatch<M> {
 
     record LeaseOver() implements Signal {}
 
+    record TakeoverDue() implements Signal {}
+
     private final TotemicNode node;
     private final TimerScheduler<M> timers;
     private final Function<Signal, M> wrap;
@@ -77,6 +82,7 @@ final class RingWatch<M> {
     private boolean hasLease;
     private boolean isUncontested;
     private boolean isRingQuorate;
+    private boolean hadPromises;
 
     /** With this takeover delay; null for that of the node, which a reload may change. */
     RingWatch(
@@ -118,9 +124,9 @@ final class RingWatch<M> {
             onVerdict();
             stand();
         } else if (signal instanceof LeaseOver) {
-            hasLease = false;
+            continueFor(lease().remaining());
             stand();
-        } else if (signal instanceof LeaseBegun) {
+        } else if (signal instanceof LeaseBegun || signal instanceof TakeoverDue) {
             stand();
         } else if (signal instanceof PastWaited) {
             absentees.onPastWaited();
@@ -158,6 +164,13 @@ final class RingWatch<M> {
         if (standing != Standing.IN_FORCE) {
             return false;
         }
+        final long untilTakeoverNs =
+                takeover().map(known -> known.atNs() - lease().nowNs()).orElse(0L);
+        if (untilTakeoverNs > 0) {
+            timers.startSingleTimer(
+                    TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(untilTakeoverNs));
+            return false;
+        }
         final boolean isSettled = absentees.isSettled(node::hasEnded);
         if (isSettled) {
             timers.cancel(LookForEnded.class);
@@ -171,11 +184,14 @@ final class RingWatch<M> {
 
     private void stand() {
         final boolean isSameRing = isSameRing();
-        final Duration untilLease = isSameRing ? lease().untilStart() : Duration.ZERO;
-        if (!untilLease.isZero()) {
-            timers.startSingleTimer(LeaseBegun.class, wrap.apply(new LeaseBegun()), untilLease);
+        final boolean isLeased = isSameRing && lease().isHeldOn(viewRing);
+        if (isSameRing && !isLeased) {
+            timers.startSingleTimer(
+                    LeaseBegun.class,
+                    wrap.apply(new LeaseBegun()),
+                    lease().untilStart().plus(LOOK_FOR_LEASE_INTERVAL));
         }
-        if (isSameRing && role == Role.SERVING && untilLease.isZero()) {
+        if (isLeased && role == Role.SERVING) {
             hasLease = false;
             isUncontested = true;
             standing = Standing.IN_FORCE;
@@ -195,11 +211,16 @@ final class RingWatch<M> {
         if (verdict.verdict().state() != QuorumVerdict.State.PENDING) {
             isRingQuorate = isPrimary;
             hasLease &= isRingQuorate;
+            hadPromises = takeover().isPresent();
         } else {
-            hasLease = !verdict.lease().isZero();
-            if (hasLease) {
-                timers.startSingleTimer(LeaseOver.class, wrap.apply(new LeaseOver()), verdict.lease());
-            }
+            continueFor(verdict.lease());
+        }
+    }
+
+    private void continueFor(final Duration rest) {
+        hasLease = !rest.isZero();
+        if (hasLease) {
+            timers.startSingleTimer(LeaseOver.class, wrap.apply(new LeaseOver()), rest);
         }
     }
 
@@ -210,6 +231,9 @@ final class RingWatch<M> {
         final NodeSet gone = absentees.onRing(verdict.members(), isContinued);
         if (!isContinued) {
             awaitPast();
+        } else if (hadPromises && takeover().isPresent()) {
+            // The members have said how long to wait.
+            gone.forEach(absentees::onWaited);
         } else {
             for (final NodeId each : gone) {
                 timers.startSingleTimer(each, wrap.apply(new Waited(each)), delay());
@@ -224,7 +248,13 @@ final class RingWatch<M> {
             absentees.onPastWaited();
         } else {
             hasSeenOthers = true;
-            timers.startSingleTimer(PastWaited.class, wrap.apply(new PastWaited()), delay());
+            timers.startSingleTimer(
+                    PastWaited.class,
+                    wrap.apply(new PastWaited()),
+                    takeover()
+                            .map(known -> Duration.ofNanos(known.delayNs()))
+                            .filter(known -> !known.isZero())
+                            .orElseGet(this::delay));
         }
     }
 
@@ -232,6 +262,13 @@ final class RingWatch<M> {
 
     private Duration delay() {
         return givenDelay == null ? node.takeoverDelay().toCompletableFuture().getNow(null) : givenDelay;
+    }
+
+    /**
+     * Empty if the delay is counted from the ring, because the application has given it or a member promises nothing.
+     */
+    private Optional<LeaseTerm.Takeover> takeover() {
+        return givenDelay == null && isPrimary ? lease().takeover() : Optional.empty();
     }
 
     QuorumLease lease() {

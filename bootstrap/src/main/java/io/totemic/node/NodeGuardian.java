@@ -14,6 +14,7 @@ import io.totemic.cpg.CpgActor;
 import io.totemic.cpg.SendLine;
 import io.totemic.membership.MembershipActor;
 import io.totemic.membership.SealRing;
+import io.totemic.membership.core.MembershipSettings;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -24,6 +25,8 @@ import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.VoteQuorumActor;
+import io.totemic.quorum.lease.LeaseCommand;
+import io.totemic.quorum.lease.LeaseEnvironment;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.RetransmitTrackerActor;
@@ -228,7 +231,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         final long epoch = runtime.transport().will().epoch();
         publisher = new FramePublisher(runtime.transport().links(), self, envelopes, epoch, runtime.time());
 
-        final LeaseTerm lease = new LeaseTerm(runtime.time()::nowNs, settings.isFenced());
+        final LeaseTerm lease = new LeaseTerm(runtime.time()::nowNs, settings.isFenced(), runtime.leases());
         membership = spawn(
                 MembershipActor.create(
                         settings.membership(),
@@ -250,10 +253,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 SyncBarrierActor.create(self, services, settings.membership().consensusNs(), lease), "barrier");
         final ActorRef<Command> own = context.getSelf();
         roster = new KnownRoster(runtime.rosters(), () -> own.tell(new RosterKnown()));
-        votequorum = spawn(
-                VoteQuorumActor.create(
-                        settings.quorum(), runtime.time(), runtime.expectedVotes(), roster, lease, epoch),
-                "votequorum");
+
         cpg = spawn(CpgActor.create(self, settings.groups(), runtime.time(), runtime.callbacks()), "cpg");
         reload = spawn(
                 ReloadActor.create(
@@ -261,6 +261,22 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 "reload");
         keys = keyRing.map(
                 ring -> new KeyService(settings, runtime, ring, publisher, behavior -> spawn(behavior, "keys")));
+        final EndedNodes ended = new EndedNodes();
+        final EpochKeeper epochs = keys.map(KeyService::epochs).orElse(EpochKeeper.NONE);
+        final FrameIntake intake = new FrameIntake(
+                self, settings.membership().configured(), envelopes, epochs, counters, ended, runtime.time());
+        final LeaseEnvironment leases = new LeaseEnvironment(
+                settings.lease(settings.membership()),
+                lease,
+                runtime.promises(),
+                epoch,
+                intake::lifeOf,
+                publisher::sendPulse,
+                membership,
+                runtime.probe());
+        votequorum = spawn(
+                VoteQuorumActor.create(settings.quorum(), runtime.time(), runtime.expectedVotes(), roster, leases),
+                "votequorum");
 
         final ActorRef<TrackerCommand> trackerCommands = tracker.narrow();
         final ActorRef<HolderCommand> holderCommands = holder.narrow();
@@ -280,19 +296,17 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         cpg.tell(new Cpg.Wire(barrier, holderCommands));
         reload.tell(new Reloading.Wire(barrier, holderCommands));
         keys.ifPresent(actor -> actor.wire(barrier, holderCommands));
-        final EndedNodes ended = new EndedNodes();
-        final EpochKeeper epochs = keys.map(KeyService::epochs).orElse(EpochKeeper.NONE);
 
         frames = new FrameAdapter(
                 runtime.transport().links(),
                 publisher,
-                new FrameIntake(
-                        self, settings.membership().configured(), envelopes, epochs, counters, ended, runtime.time()),
-                settings.totem().timers().tokenNs(),
+                intake,
+                settings.toleratedPauseNs(),
                 membership,
                 trackerCommands,
-                holderCommands);
-        runtime.lateTurnNs().accept(lateTurnNs(settings));
+                holderCommands,
+                votequorum.narrow());
+        runtime.lateTurnNs().accept(settings.lateTurnNs());
         runtime.attach().accept(new NodeDuty(frames, failStop, runtime.probe()));
         votequorum.tell(
                 new VoteQuorum.Subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, this::onVerdict)));
@@ -314,11 +328,6 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         runtime.callbacks().execute(() -> started.complete(protocolActors));
     }
 
-    /** A turn of the ring loop that takes longer counts as a pause. */
-    private static long lateTurnNs(final NodeSettings settings) {
-        return settings.totem().timers().tokenNs() / 5;
-    }
-
     private Behavior<Command> onReconfigure(final Reconfigure request) {
         final CompletableFuture<Done> changed = request.changed();
         try {
@@ -327,12 +336,14 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             runtime.callbacks().execute(() -> changed.completeExceptionally(refused));
             return this;
         }
-        runtime.lateTurnNs().accept(lateTurnNs(settings));
+        runtime.lateTurnNs().accept(settings.lateTurnNs());
         changeNodes();
         timers.cancel(new ConsensusDue());
-        membership.tell(new MembershipActor.SettingsChanged(consensus.onWanted(settings.membership())));
-        barrier.tell(new BarrierCommand.ChangeConsensus(
-                settings.membership().consensusNs(), getContext().messageAdapter(Long.class, ConsensusTold::new)));
+        changeTimers(
+                consensus.onWanted(settings.membership()),
+                Optional.of(new BarrierCommand.ChangeConsensus(
+                        settings.membership().consensusNs(),
+                        getContext().messageAdapter(Long.class, ConsensusTold::new))));
         tellEdition();
         tracker.tell(new TrackerCommand.SettingsChanged(settings.totem()));
         holder.tell(new HolderCommand.SettingsChanged(settings.totem()));
@@ -342,10 +353,15 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         return this;
     }
 
+    private void changeTimers(final MembershipSettings applied, final Optional<BarrierCommand> announcement) {
+        membership.tell(new MembershipActor.SettingsChanged(applied));
+        votequorum.tell(new LeaseCommand.SettingsChanged(settings.lease(applied), announcement));
+    }
+
     private void changeNodes() {
         final NodeSet configured = settings.membership().configured();
         runtime.transport().links().change(LinkPlan.of(settings.links(), settings.configured()));
-        frames.change(configured, settings.totem().timers().tokenNs());
+        frames.change(configured, settings.toleratedPauseNs());
         publisher.notifyNodes(settings.nodelist());
         keys.ifPresent(service -> service.change(settings.membership()));
         reload.tell(new Reloading.NodesChanged(configured));
@@ -449,7 +465,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                     return this;
                 })
                 .onMessage(ConsensusDue.class, m -> {
-                    membership.tell(new MembershipActor.SettingsChanged(consensus.onDue()));
+                    changeTimers(consensus.onDue(), Optional.empty());
                     return this;
                 })
                 .onMessage(VotesChanged.class, m -> {
@@ -462,6 +478,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 .onMessage(VerdictSeen.class, m -> this)
                 .onMessage(Readmit.class, m -> {
                     membership.tell(new MembershipActor.Readmit());
+                    votequorum.tell(new LeaseCommand.Readmit());
                     return this;
                 })
                 .onMessage(LeaveAnnounced.class, m -> {

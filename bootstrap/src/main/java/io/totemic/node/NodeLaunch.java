@@ -14,6 +14,7 @@ import io.totemic.config.ProtectionConfig;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.journal.ProbePair;
+import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.storage.StateDirectory;
@@ -83,6 +84,7 @@ record NodeLaunch(
                 stored.ringIds(),
                 stored.expectedVotes(),
                 stored.rosters(),
+                stored.promises(),
                 keyStore,
                 file,
                 new SplittableRandom()::nextLong,
@@ -92,7 +94,8 @@ record NodeLaunch(
                 loop::detach,
                 onLoop,
                 loop.atEndOfTurn(callbacks),
-                new ProbePair(probe, new JournalProbe(journal)));
+                new ProbePair(probe, new JournalProbe(journal)),
+                LeaseTerm.Observer.NONE);
         final CompletionStage<Done> ended = terminated;
         ended.whenComplete((done, failure) -> {
             if (failure != null && !NonFatal.apply(failure)) {

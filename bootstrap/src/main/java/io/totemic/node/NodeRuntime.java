@@ -6,9 +6,11 @@ package io.totemic.node;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.membership.RingIdStore;
+import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.RingTime;
 import io.totemic.quorum.ExpectedVotesStore;
 import io.totemic.quorum.RosterStore;
+import io.totemic.quorum.lease.PromiseStore;
 import io.totemic.totem.RingProbe;
 import io.totemic.totem.keys.KeyStore;
 import io.totemic.totem.link.Transport;
@@ -29,6 +31,7 @@ import org.apache.pekko.actor.typed.Props;
  * @param store persists the ring id
  * @param expectedVotes persists the highest number of expected votes so far
  * @param rosters persists which nodes the cluster has agreed on
+ * @param promises persists how long the promises of this node last
  * @param keys persists the progress of key changes
  * @param file the configuration file of the node, which can be reloaded
  * @param random returns a number from 0 (inclusive) to its argument (exclusive); called only on the ring loop
@@ -40,6 +43,7 @@ import org.apache.pekko.actor.typed.Props;
  * @param protocolActors dispatcher of the protocol actors: the ring loop
  * @param callbacks completes the futures of callers, off the ring loop
  * @param probe observes what is originated, delivered and accepted
+ * @param leases observes the quorum lease
  */
 @InternalApi
 public record NodeRuntime(
@@ -48,6 +52,7 @@ public record NodeRuntime(
         RingIdStore store,
         ExpectedVotesStore expectedVotes,
         RosterStore rosters,
+        PromiseStore promises,
         KeyStore keys,
         ConfigurationFile file,
         LongUnaryOperator random,
@@ -58,4 +63,5 @@ public record NodeRuntime(
         Runnable detach,
         Props protocolActors,
         Executor callbacks,
-        RingProbe probe) {}
+        RingProbe probe,
+        LeaseTerm.Observer leases) {}

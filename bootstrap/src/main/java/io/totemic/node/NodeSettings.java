@@ -14,6 +14,7 @@ import io.totemic.config.QuorumConfig;
 import io.totemic.config.TotemConfig;
 import io.totemic.cpg.core.CpgSettings;
 import io.totemic.membership.core.MembershipSettings;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.EnvelopeCodec;
@@ -27,6 +28,7 @@ import io.totemic.protocol.message.Nodelist;
 import io.totemic.quorum.core.DeviceSettings;
 import io.totemic.quorum.core.TallyModes;
 import io.totemic.quorum.core.VoteQuorumSettings;
+import io.totemic.quorum.lease.core.LeaseSettings;
 import io.totemic.totem.core.FlowLimits;
 import io.totemic.totem.core.LossLimits;
 import io.totemic.totem.core.TokenTimers;
@@ -55,6 +57,7 @@ import java.util.concurrent.TimeUnit;
  * @param groups settings of the group service
  * @param isFenced whether something else fences lost nodes
  * @param links the links that are used
+ * @param silenceNs see {@link TotemConfig#silenceMs}
  */
 @InternalApi
 public record NodeSettings(
@@ -67,7 +70,8 @@ public record NodeSettings(
         VoteQuorumSettings quorum,
         CpgSettings groups,
         boolean isFenced,
-        LinksConfig links) {
+        LinksConfig links,
+        long silenceNs) {
 
     /**
      * How frames are encrypted.
@@ -158,7 +162,8 @@ public record NodeSettings(
                 quorumSettings(config, self),
                 CpgSettings.DEFAULT,
                 config.quorum().isFenced(),
-                config.links());
+                config.links(),
+                nanos(totem.silenceMs()));
     }
 
     /**
@@ -191,7 +196,8 @@ public record NodeSettings(
                 next.quorum(),
                 groups,
                 isFenced,
-                next.links());
+                next.links(),
+                next.silenceNs());
     }
 
     /**
@@ -307,7 +313,8 @@ public record NodeSettings(
                 quorum,
                 groups,
                 isFenced,
-                links);
+                links,
+                silenceNs);
     }
 
     /** The nodelist, as other nodes receive it. */
@@ -328,6 +335,28 @@ public record NodeSettings(
         return addresses;
     }
 
+    /** The settings of the lease, while the consensus timeout of {@code applied} is in force. */
+    LeaseSettings lease(final MembershipSettings applied) {
+        // A node may receive its last token one hold later than those that stay.
+        return new LeaseSettings(
+                self.nodeId(),
+                membership.tokenNs(),
+                applied.consensusNs(),
+                membership.consensusNs() + totem.timers().holdNs(),
+                silenceNs,
+                membership.capabilities().has(Capability.PULSES));
+    }
+
+    /** After a pause of this length, the ring has gone on without this node. */
+    long toleratedPauseNs() {
+        return silenceNs > 0 ? silenceNs : membership.tokenNs();
+    }
+
+    /** A turn of the ring loop that takes longer counts as a pause. */
+    long lateTurnNs() {
+        return Math.min(membership.tokenNs() / 5, toleratedPauseNs() / 2);
+    }
+
     /** See {@link TotemicNode#takeoverDelay()}. */
     Duration takeoverDelay() {
         return Duration.ofNanos(membership.tokenNs() + membership.consensusNs());
@@ -345,31 +374,72 @@ public record NodeSettings(
                 quorum,
                 groups,
                 isFenced,
-                links);
+                links,
+                silenceNs);
     }
 
     /** A copy with other settings of the membership protocol. */
     public NodeSettings with(final MembershipSettings newMembership) {
         return new NodeSettings(
-                self, configured, clusterId, protection, newMembership, totem, quorum, groups, isFenced, links);
+                self,
+                configured,
+                clusterId,
+                protection,
+                newMembership,
+                totem,
+                quorum,
+                groups,
+                isFenced,
+                links,
+                silenceNs);
     }
 
     /** A copy with other settings of message ordering. */
     public NodeSettings with(final TotemSettings newTotem) {
         return new NodeSettings(
-                self, configured, clusterId, protection, membership, newTotem, quorum, groups, isFenced, links);
+                self,
+                configured,
+                clusterId,
+                protection,
+                membership,
+                newTotem,
+                quorum,
+                groups,
+                isFenced,
+                links,
+                silenceNs);
     }
 
     /** A copy with other settings of votequorum. */
     public NodeSettings with(final VoteQuorumSettings newQuorum) {
         return new NodeSettings(
-                self, configured, clusterId, protection, membership, totem, newQuorum, groups, isFenced, links);
+                self,
+                configured,
+                clusterId,
+                protection,
+                membership,
+                totem,
+                newQuorum,
+                groups,
+                isFenced,
+                links,
+                silenceNs);
     }
 
     /** A copy with other settings of the group service. */
     public NodeSettings with(final CpgSettings newGroups) {
         return new NodeSettings(
-                self, configured, clusterId, protection, membership, totem, quorum, newGroups, isFenced, links);
+                self,
+                configured,
+                clusterId,
+                protection,
+                membership,
+                totem,
+                quorum,
+                newGroups,
+                isFenced,
+                links,
+                silenceNs);
     }
 
     private static long nanos(final int millis) {

@@ -21,7 +21,7 @@ final class SharedSections {
 
     private static final String NODES = "nodelist";
 
-    private static final List<String> SHARED = List.of(NODES, "quorum", "totem", "totemic.timeouts");
+    private static final List<String> SHARED = List.of(NODES, "quorum", "totem", "totemic.timeouts", "totemic.silence");
 
     /** What a node decides for itself, and what only a restart can change. */
     private static final List<String> OWN = List.of(

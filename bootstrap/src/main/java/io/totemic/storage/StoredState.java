@@ -20,6 +20,8 @@ import io.totemic.quorum.FileExpectedVotesStore;
 import io.totemic.quorum.FileRosterStore;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.RosterStore;
+import io.totemic.quorum.lease.FilePromiseStore;
+import io.totemic.quorum.lease.PromiseStore;
 import io.totemic.totem.keys.FileKeyStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +42,12 @@ import org.slf4j.LoggerFactory;
  * <p>Source: {@code docs/decisions/0054-cluster-identity.md}, {@code docs/decisions/0055-checked-files.md}.
  */
 @InternalApi
-public record StoredState(RingIdStore ringIds, ExpectedVotesStore expectedVotes, RosterStore rosters, LifeStore lives) {
+public record StoredState(
+        RingIdStore ringIds,
+        ExpectedVotesStore expectedVotes,
+        RosterStore rosters,
+        LifeStore lives,
+        PromiseStore promises) {
     private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
 
     /** Lower sequences were counted from 0, by Corosync. They stay low, for clients that keep only 32 bits. */
@@ -86,7 +93,8 @@ public record StoredState(RingIdStore ringIds, ExpectedVotesStore expectedVotes,
                         config.totem().clusterName(),
                         blocking,
                         () -> hasDurableState || !lives.all().isEmpty()),
-                lives);
+                lives,
+                new FilePromiseStore(FilePromiseStore.fileOf(files, self), blocking));
     }
 
     /** Why this roster is not that of the configured cluster; empty if only the other nodes can tell. */
@@ -134,7 +142,8 @@ public record StoredState(RingIdStore ringIds, ExpectedVotesStore expectedVotes,
                 new RosterFile(files, node).marker(),
                 FileRingIdStore.fileOf(files, node),
                 FileExpectedVotesStore.fileOf(files),
-                FileKeyStore.fileOf(files));
+                FileKeyStore.fileOf(files),
+                FilePromiseStore.fileOf(files, node));
     }
 
     /** Each file is replaced in one step by one that all builds read, so this may be interrupted anywhere. */

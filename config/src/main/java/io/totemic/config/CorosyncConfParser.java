@@ -43,9 +43,9 @@ public final class CorosyncConfParser {
         final LoggingSection logging = new LoggingSection(findings, file);
         final SectionValues system = SectionValues.of(findings, "system", file.all("system"));
         final SectionValues totemic = SectionValues.of(findings, "totemic", file.all("totemic"));
-        final boolean hasShortTimeouts = totemic.text("timeouts").equals("short");
+
         final TotemSection totem =
-                new TotemSection(findings, totemValues, link, nodeList.link(), nodeList.count(), hasShortTimeouts);
+                new TotemSection(findings, totemValues, link, nodeList.link(), nodeList.count(), totemic);
         file.all("uidgid").forEach(users -> SectionValues.of(findings, "uidgid", List.of(users)));
         final TransportSection transport = new TransportSection(findings, totemic, link);
         final QuorumSection quorum = new QuorumSection(

@@ -157,6 +157,7 @@ final class KeyTable {
 
             [totemic]
             timeouts | word | | usual | usual, short | short is for nodes on one switch: the defaults in section totem become token 1000 and token_coefficient 100, so that the failure of a host is detected three times faster. Must be the same on all nodes.
+            silence | u32 | ms | 0 | 0..1000000000 | Time without an answer after which a majority excludes a node, instead of token and consensus; 0 for off, else at least 200. 900 suits most networks. Needs three nodes, and must be set on all. Too small: a pause of the process costs a node its locks, and Pacemaker fences it. Too large: a failed host stops writes for longer.
             idle_strategy | word | | waiting | waiting, yielding, backoff, parking, busy_spin | What the ring loop does while idle: waiting yields a few times, then sleeps until a frame arrives; busy_spin has the lowest latency and occupies one core for each node; parking uses the least CPU time.
             fencing | word | | none | none, external | Whether an external mechanism fences lost nodes, on which some quorum options rely. With external, leases, locks and singletons need only quorum; otherwise a majority.
             data_destination | word | | multi_destination | multi_destination, multicast | Whether a data frame is sent once to each node or once to a multicast group.

@@ -40,6 +40,7 @@ import java.util.Objects;
  * @param cancelTokenHoldOnRetransmit whether a requested retransmission ends the token hold
  * @param mcastPort UDP port of the lowest link
  * @param configVersion version of the file, unsigned; 0 if it has none
+ * @param silenceMs {@code totemic.silence}; 0 if it is off or has no effect
  */
 public record TotemConfig(
         int version,
@@ -67,7 +68,8 @@ public record TotemConfig(
         int netmtuBytes,
         boolean cancelTokenHoldOnRetransmit,
         int mcastPort,
-        long configVersion) {
+        long configVersion,
+        int silenceMs) {
 
     public TotemConfig {
         Objects.requireNonNull(clusterName, "clusterName");
@@ -80,7 +82,7 @@ public record TotemConfig(
         require(maxMessages >= 1, "maxMessages", maxMessages);
     }
 
-    /** The settings of a file without a version. */
+    /** The settings of a file without a version and without {@code totemic.silence}. */
     public TotemConfig(
             final int version,
             final String clusterName,
@@ -133,6 +135,7 @@ public record TotemConfig(
                 netmtuBytes,
                 cancelTokenHoldOnRetransmit,
                 mcastPort,
+                0,
                 0);
     }
 
@@ -153,7 +156,7 @@ public record TotemConfig(
                         SectionValues.empty("totem.interface"),
                         0,
                         nodeCount,
-                        false)
+                        SectionValues.empty("totemic"))
                 .build();
     }
 
@@ -196,7 +199,8 @@ public record TotemConfig(
                 running.netmtuBytes,
                 cancelTokenHoldOnRetransmit,
                 port,
-                configVersion);
+                configVersion,
+                silenceMs);
     }
 
     private static void require(final boolean holds, final String name, final int value) {

@@ -5,6 +5,7 @@
 package io.totemic.config;
 
 import java.math.BigInteger;
+import java.util.Optional;
 
 /**
  * Section totem: validates the rules between its keys and computes its effective values.
@@ -16,6 +17,9 @@ final class TotemSection {
     /** Minimum of every timer: three ticks of Corosync's scheduler. */
     static final int MINIMUM_TIMER_MS = 30;
 
+    /** Leaves nine pulses, each well above the delays of a scheduler. */
+    private static final int MINIMUM_SILENCE_MS = 200;
+
     private static final long MAXIMUM_TOKEN_MS = 1_000_000_000;
     private static final int SORT_QUEUE_SLOTS = 16_384;
 
@@ -24,6 +28,7 @@ final class TotemSection {
     private final SectionValues link;
     private final int linkNumber;
     private final int nodeCount;
+    private final SectionValues totemic;
     private final boolean hasShortTimeouts;
 
     TotemSection(
@@ -32,13 +37,14 @@ final class TotemSection {
             final SectionValues link,
             final int linkNumber,
             final int nodeCount,
-            final boolean hasShortTimeouts) {
+            final SectionValues totemic) {
         this.findings = findings;
         this.totem = totem;
         this.link = link;
         this.linkNumber = linkNumber;
         this.nodeCount = nodeCount;
-        this.hasShortTimeouts = hasShortTimeouts;
+        this.totemic = totemic;
+        hasShortTimeouts = totemic.text("timeouts").equals("short");
     }
 
     /** Reports missing and contradictory settings. */
@@ -93,6 +99,7 @@ final class TotemSection {
         }
         if (tokenMs >= MINIMUM_TIMER_MS && tokenMs <= MAXIMUM_TOKEN_MS && !totem.isBad("consensus", "join")) {
             checkConsensus(tokenMs);
+            checkSilence();
         }
     }
 
@@ -126,6 +133,32 @@ final class TotemSection {
                     "is " + consensusMs + " ms, should be at least 1.2 * effective totem.token ("
                             + DerivedTimeouts.consensusMs((int) tokenMs) + " ms)");
         }
+    }
+
+    private void checkSilence() {
+        if (totemic.isBad("silence") || totemic.integer("silence") == 0) {
+            return;
+        }
+        if (totemic.integer("silence") < MINIMUM_SILENCE_MS) {
+            findings.problem(
+                    totemic.line("silence"),
+                    "totemic.silence",
+                    "is " + totemic.integer("silence") + " ms, must be 0 or at least " + MINIMUM_SILENCE_MS + " ms");
+        } else {
+            silenceObstacle()
+                    .ifPresent(why ->
+                            findings.notice(totemic.line("silence"), "totemic.silence", "has no effect: " + why));
+        }
+    }
+
+    private Optional<String> silenceObstacle() {
+        if (nodeCount < 3) {
+            return Optional.of("it takes three nodes for a majority to exclude one");
+        }
+        final long limitMs = Math.min(effectiveTokenMs(), consensusMs());
+        return totemic.integer("silence") > limitMs
+                ? Optional.of("it is longer than the effective totem.token or totem.consensus (" + limitMs + " ms)")
+                : Optional.empty();
     }
 
     private void checkHeartbeat(final long tokenMs) {
@@ -221,6 +254,7 @@ final class TotemSection {
                 totem.integer("netmtu"),
                 totem.isOn("cancel_token_hold_on_retransmit"),
                 link.integer("mcastport") + (link.isSet("mcastport") ? 0 : linkNumber),
-                new BigInteger(totem.text("config_version")).longValue());
+                new BigInteger(totem.text("config_version")).longValue(),
+                silenceObstacle().isEmpty() ? totemic.integer("silence") : 0);
     }
 }

@@ -16,6 +16,7 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
@@ -71,6 +72,15 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     /** The process of {@code node} has ended. */
     public record NodeEnded(NodeId node) implements Command {}
+
+    /** Pulses show that these members are silent, stall, or have lost another member. */
+    public record NodesSilent(NodeSet nodes) implements Command {}
+
+    /** Pulses show that exactly these nodes are not fit to return yet. */
+    public record KeepOut(NodeSet nodes) implements Command {}
+
+    /** The quorum lease has run out on this ring, or needs another term. */
+    public record LeaseEnded(RingId ringId) implements Command {}
 
     /**
      * Allows all nodes that are quarantined because they were lost too often to join again at once. Sent when a
@@ -198,6 +208,17 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                     return step(
                             MembershipInput.FAILED_TO_RECEIVE,
                             () -> fsm.onFailedToReceive(m.ringId(), time.nowNs(), effects));
+                })
+                .onMessage(
+                        NodesSilent.class,
+                        m -> step(MembershipInput.NODE_SILENT, () -> fsm.onSilent(m.nodes(), time.nowNs(), effects)))
+                .onMessage(
+                        LeaseEnded.class,
+                        m -> step(
+                                MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects)))
+                .onMessage(KeepOut.class, m -> {
+                    fsm.onKeptOut(m.nodes());
+                    return this;
                 })
                 .onMessage(Readmit.class, m -> {
                     log.readmitted(fsm.readmit(time.nowNs()));

@@ -58,6 +58,9 @@ public enum Capability {
     /** A reload compares the addresses and ports of all links between the nodes. */
     REDUNDANT_LINKS(13),
 
+    /** Quorum leases are promises, which pulses renew while no token goes round. */
+    PULSES(14),
+
     /** A write to a map can keep the lifetime of the entry that it replaces. */
     KEPT_LIFETIMES(15),
 

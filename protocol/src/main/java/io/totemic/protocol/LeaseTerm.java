@@ -6,26 +6,55 @@ package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The writable side of a {@link QuorumLease}: the token holder renews it, and the vote count says whether there is
- * quorum. Written by the ring loop, read by any thread.
+ * The writable side of a {@link QuorumLease}: the token holder reports tokens, and votequorum what they and the
+ * promises of other nodes are worth. Written by the ring loop, read by any thread.
  */
 @InternalApi
 public final class LeaseTerm {
 
+    /** A time before all others. */
+    public static final long PAST_NS = Long.MIN_VALUE;
+
+    /** Sees each change of a lease, for checkers. */
+    @FunctionalInterface
+    public interface Observer {
+        Observer NONE = (ring, fromNs, untilNs) -> {};
+
+        /** Until the next call, the lease is held between these times of the node's clock. */
+        void leased(RingId ring, long fromNs, long untilNs);
+    }
+
+    /**
+     * What the members of a ring with promises have said about nodes that they have lost.
+     *
+     * @param atNs when all holders on those nodes have stopped
+     * @param delayNs how long a holder needs to notice a loss and stop; 0 unless the ring watches for silence
+     */
+    public record Takeover(long atNs, long delayNs) {}
+
     private final LongSupplier nowNs;
     private final boolean isFenced;
+    private final Observer observer;
     private final QuorumLease lease = new QuorumLease(this);
-    private long sinceNs = Long.MIN_VALUE;
-    private long termNs;
+    private long tokenSinceNs = PAST_NS;
+    private long lastTokenNs = PAST_NS;
+    private long tokenTermNs;
     private long limitNs = Long.MAX_VALUE;
-    private volatile long untilNs = Long.MIN_VALUE;
-    private volatile long lastUntilNs = Long.MIN_VALUE;
+    private boolean areTokensCounted;
+    private long tokensUntilNs = PAST_NS;
+    private long echoesUntilNs = PAST_NS;
+    private RingId primaryRing;
+    private volatile RingId installed;
+    private volatile long untilNs = PAST_NS;
     private volatile boolean isQuorate;
-    private volatile long notBeforeNs = Long.MIN_VALUE;
+    private volatile long notBeforeNs = PAST_NS;
     private volatile RingId ring;
+    private volatile RingId promisedRing;
+    private volatile Optional<Takeover> takeover = Optional.empty();
     private volatile PrimaryRule rule = PrimaryRule.QUORATE;
 
     /**
@@ -34,13 +63,19 @@ public final class LeaseTerm {
      * @param nowNs the clock of the node; called by any thread
      */
     public LeaseTerm(final LongSupplier nowNs) {
-        this(nowNs, false);
+        this(nowNs, false, Observer.NONE);
     }
 
     /** The same, for a cluster in which something else may fence lost nodes. */
-    public LeaseTerm(final LongSupplier nowNs, final boolean isFenced) {
+    public LeaseTerm(final LongSupplier nowNs, final boolean isFenced, final Observer observer) {
         this.nowNs = nowNs;
         this.isFenced = isFenced;
+        this.observer = observer;
+    }
+
+    /** How much of a time that another node measures has certainly not passed there: its clock may be faster. */
+    public static long reliablePartNs(final long promisedNs) {
+        return promisedNs - promisedNs / 10;
     }
 
     /** Whether something else fences lost nodes. */
@@ -58,8 +93,12 @@ public final class LeaseTerm {
     }
 
     boolean isHeld() {
+        // In the reverse order of writing, and the clock last: the reader may be paused anywhere.
+        final long endNs = untilNs;
+        final boolean isInForce = isQuorate;
+        final long startNs = notBeforeNs;
         final long atNs = nowNs.getAsLong();
-        return isQuorate && atNs < untilNs && atNs >= notBeforeNs;
+        return isInForce && atNs < endNs && atNs >= startNs;
     }
 
     boolean isHeldOn(final RingId expected) {
@@ -67,79 +106,132 @@ public final class LeaseTerm {
         return isHeld() && expected.equals(ring);
     }
 
+    boolean isPromisedOn(final RingId expected) {
+        return expected.equals(promisedRing) && isHeld() && expected.equals(installed);
+    }
+
     Duration remaining() {
-        return isHeld() ? until(untilNs, nowNs.getAsLong()) : Duration.ZERO;
+        return isHeld() ? until(untilNs) : Duration.ZERO;
     }
 
     Duration untilStart() {
-        return until(notBeforeNs, nowNs.getAsLong());
+        return until(notBeforeNs);
+    }
+
+    Optional<Takeover> takeover() {
+        return takeover;
     }
 
     PrimaryRule rule() {
         return rule;
     }
 
-    /** Votes were counted on this ring, whose lease begins no sooner than given. Called before {@link #quorate}. */
-    public void counted(final RingId newRing, final PrimaryRule newRule, final long newNotBeforeNs) {
+    /** For how long no other part can be quorate without this node, even if its ring has ended. */
+    public Duration remainingAfterRing() {
+        return untilStart().isZero() ? until(untilNs) : Duration.ZERO;
+    }
+
+    private Duration until(final long endNs) {
+        final long atNs = nowNs.getAsLong();
+        return endNs <= atNs ? Duration.ZERO : Duration.ofNanos(endNs - atNs);
+    }
+
+    // Called by the token holder and the sync barrier.
+
+    /**
+     * The last two tokens of this ring arrived at these times.
+     *
+     * @param tokenRing null while there is no ring
+     * @param tokenNs the token timeout
+     */
+    public void rotated(final RingId tokenRing, final long sinceNs, final long lastNs, final long tokenNs) {
+        tokenTermNs = tokenNs;
+        if (lastNs != lastTokenNs && tokenRing != null && tokenRing.equals(installed)) {
+            tokenSinceNs = sinceNs;
+            lastTokenNs = lastNs;
+            countTokens(areTokensCounted);
+        }
+    }
+
+    /** This is the shortest time that a member promises with each token. */
+    public void limit(final long consensusNs) {
+        final boolean isShorter = reliablePartNs(consensusNs) < limitNs;
+        limitNs = reliablePartNs(consensusNs);
+        if (isShorter && tokenSinceNs != PAST_NS) {
+            tokensUntilNs = Math.min(tokensUntilNs, tokenSinceNs + limitNs);
+            update();
+        }
+    }
+
+    /** How long the lease lasts after the last token but one. */
+    public long termNs() {
+        return Math.min(tokenTermNs, limitNs);
+    }
+
+    // Called by votequorum.
+
+    /** Only tokens of this ring are noted from now on, and they do not count yet. */
+    public void installed(final RingId newRing) {
+        installed = newRing;
+        tokenSinceNs = PAST_NS;
+        lastTokenNs = PAST_NS;
+        countTokens(false);
+    }
+
+    /** The members of this ring may serve: what was granted on another one must be confirmed. */
+    public void synchronised(final RingId newRing) {
         ring = newRing;
+    }
+
+    /** When the last token of the installed ring arrived. */
+    public long lastTokenNs() {
+        return lastTokenNs;
+    }
+
+    /** Until when tokens alone give a lease. */
+    public long tokensUntilNs() {
+        return tokensUntilNs;
+    }
+
+    /** Votes are counted by this rule. */
+    public void countedBy(final PrimaryRule newRule) {
         rule = newRule;
-        notBeforeNs = newNotBeforeNs;
     }
 
     /**
-     * For how long no other part can be quorate without this node, although the ring on which this node was quorate has
-     * ended; zero if another part may be.
+     * This ring is primary. Called before its tokens or echoes count.
+     *
+     * @param startNs its lease begins no sooner
+     * @param newTakeover empty unless all members make promises
      */
-    public Duration remainingAfterRing() {
-        return until(lastUntilNs, nowNs.getAsLong());
+    public void primary(final RingId newRing, final long startNs, final Optional<Takeover> newTakeover) {
+        primaryRing = newRing;
+        notBeforeNs = startNs;
+        takeover = newTakeover;
+        promisedRing = newTakeover.isPresent() ? newRing : null;
     }
 
-    private static Duration until(final long endNs, final long atNs) {
-        return endNs == Long.MIN_VALUE || endNs <= atNs ? Duration.ZERO : Duration.ofNanos(endNs - atNs);
+    /** Whether tokens of the installed ring renew the lease. */
+    public void countTokens(final boolean areCounted) {
+        areTokensCounted = areCounted;
+        tokensUntilNs = areCounted && tokenSinceNs != PAST_NS ? tokenSinceNs + termNs() : PAST_NS;
+        update();
     }
 
-    /** Whether the current configuration is quorate and primary. Called by the vote count. */
+    /** Whether the lease is held while its time lasts. */
     public void quorate(final boolean isNowQuorate) {
         isQuorate = isNowQuorate;
+        update();
     }
 
-    /** The lease ends at this time unless it is renewed; {@code Long.MIN_VALUE} ends it. */
+    /** Without tokens, the lease ends at this time. */
     public void renewUntil(final long newUntilNs) {
-        renew(newUntilNs, 0);
-    }
-
-    /**
-     * The lease ends {@code newTermNs} after {@code newSinceNs}, or sooner if it is limited, unless it is renewed.
-     * Called by the token holder.
-     *
-     * @param newSinceNs {@code Long.MIN_VALUE} ends the lease
-     */
-    public void renew(final long newSinceNs, final long newTermNs) {
-        sinceNs = newSinceNs;
-        termNs = newTermNs;
+        echoesUntilNs = newUntilNs;
         update();
-    }
-
-    /**
-     * The lease lasts no longer than this: by then, a member may have formed a ring without this node. Called by the
-     * sync barrier.
-     */
-    public void limit(final long newLimitNs) {
-        limitNs = newLimitNs;
-        update();
-    }
-
-    /** How long the lease lasts from the time that was given with {@link #renew}. */
-    public long termNs() {
-        return Math.min(termNs, limitNs);
     }
 
     private void update() {
-        final long newUntilNs = sinceNs == Long.MIN_VALUE ? Long.MIN_VALUE : sinceNs + termNs();
-        untilNs = newUntilNs;
-        // Tokens of a ring without quorum say nothing about what others do.
-        if (isQuorate && newUntilNs != Long.MIN_VALUE) {
-            lastUntilNs = newUntilNs;
-        }
+        untilNs = Math.max(tokensUntilNs, echoesUntilNs);
+        observer.leased(primaryRing, notBeforeNs, isQuorate ? untilNs : PAST_NS);
     }
 }

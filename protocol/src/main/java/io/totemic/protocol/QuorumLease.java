@@ -6,18 +6,19 @@ package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * For how long a node may rely on its quorum without hearing from others. Each token renews the lease: when a token
- * arrives, all other members have had it since this node last had it, so they cannot be quorate without this node
- * before the token timeout has passed and they have reached consensus. A node that is cut off, or whose process stood
- * still, loses its lease by its own clock, whether it has noticed or not. As long as clocks run equally fast, two nodes
- * on different rings never hold it at once.
+ * For how long a node may rely on its quorum without hearing from others. The lease consists of promises: each of
+ * enough other nodes has promised to continue on no ring without this one for some time. It lasts while the ring
+ * changes, as long as a majority answers. A node that is cut off, or whose process stood still, loses its lease by its
+ * own clock, whether it has noticed or not. As long as the rates of the clocks differ by at most a tenth, no ring
+ * without this node has a lease meanwhile.
  *
  * <p>That takes more than quorum. A ring that is quorate without a majority, as with {@code two_node}, has a lease only
  * with {@code totemic { fencing: external }}. And if a member may have been restarted while an absent node still relies
- * on it, the lease begins one token timeout after the ring.
+ * on it, the lease begins when all that the member may have promised has ended.
  *
  * <p>The clock does not run while a host is suspended or a virtual machine is paused. Only fencing tokens protect then.
  *
@@ -45,14 +46,14 @@ public final class QuorumLease {
     }
 
     /**
-     * Whether this node is quorate and its lease has not expired. To be certain that an act was covered, ask again
+     * Whether this node has a lease that has not expired. To be certain that an act was covered, ask again
      * after it.
      */
     public boolean isHeld() {
         return term.isHeld();
     }
 
-    /** For how long the lease is held if no further token arrives; zero if it is not held. */
+    /** For how long the lease is held if it is not renewed; zero if it is not held. */
     public Duration remaining() {
         return term.remaining();
     }
@@ -67,6 +68,18 @@ public final class QuorumLease {
     @InternalApi
     public Duration untilStart() {
         return term.untilStart();
+    }
+
+    /** Whether this is the latest ring of this node, and promises keep the others from continuing without this node. */
+    @InternalApi
+    public boolean isPromisedOn(final RingId ring) {
+        return term.isPromisedOn(ring);
+    }
+
+    /** When locks of lost nodes may be granted; empty if a member of the last primary ring makes no promises. */
+    @InternalApi
+    public Optional<LeaseTerm.Takeover> takeover() {
+        return term.takeover();
     }
 
     /** Which rings have a lease. */

@@ -51,8 +51,9 @@ public final class VoteQuorum {
      *
      * @param status the current status
      * @param lease while the decision is pending, the time for which no other node can become quorate without this one,
-     *     so that operations that required quorum may continue; zero if another node may already be quorate. If this
-     *     changes before the decision is made, subscribers are notified again
+     *     so that operations that required quorum may continue; zero if another node may already be quorate. If it is
+     *     cut short before the decision is made, subscribers are notified again. {@code Quorum.lease()} tells whether
+     *     it has been renewed
      */
     public record VerdictChanged(QuorumStatus status, Duration lease) implements ProtocolMessage {
 

@@ -8,7 +8,6 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
-import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
@@ -19,22 +18,24 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.quorum.core.DeviceRefusal;
-import io.totemic.quorum.core.LeaseStart;
 import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.NodeMemory;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.QuorumMessage.Parameter;
-import io.totemic.quorum.core.RingContinuity;
 import io.totemic.quorum.core.RingTally;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.SaidMessage;
 import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
+import io.totemic.quorum.lease.LeaseCommand;
+import io.totemic.quorum.lease.LeaseEnvironment;
+import io.totemic.quorum.lease.LeaseKeeper;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
+import io.totemic.totem.link.PeerSignal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,8 +57,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The actor of the votequorum service of one node. Accepts {@link VoteQuorum.Command} and {@link ServiceEvent}; all
- * decisions are made by {@link RingTally}.
+ * The actor of the votequorum service of one node. Accepts {@link VoteQuorum.Command}, {@link ServiceEvent} and the
+ * messages of its {@link LeaseKeeper}; all quorum decisions are made by {@link RingTally}.
  */
 public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> implements QuorumEffect.Handler {
 
@@ -69,7 +70,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private final ExpectedVotesStore store;
     private final RosterStore rosters;
     private final Alarm alarm;
-    private final LeaseTerm lease;
+    private final LeaseKeeper lease;
     private final Effects<QuorumEffect> effects = new Effects<>();
     private final List<ActorRef<VoteQuorum.VerdictChanged>> subscribers = new ArrayList<>();
     private final Map<Integer, ActorRef<VoteChange>> tickets = new HashMap<>();
@@ -84,14 +85,14 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private ActorRef<BarrierCommand> barrier;
     private ActorRef<HolderCommand> holder;
     private boolean wasQuorate;
-    private boolean isLeaving;
+
     private String lastSentence = "";
     private List<String> lastNotices = List.of();
     private ClusterId lastCluster = ClusterId.NONE;
     private NodeSet lastLeft = NodeSet.EMPTY;
-    private final RingContinuity continuity = new RingContinuity();
+
     private boolean hasLease;
-    private final LeaseStart leaseStart = new LeaseStart();
+
     private boolean wasPrimary;
 
     /** Creates the behaviour of the votequorum service of one node. Must run on the ring loop of the node. */
@@ -100,16 +101,14 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             final RingTime time,
             final ExpectedVotesStore store,
             final RosterStore rosters,
-            final LeaseTerm lease,
-            final long randomBits) {
+            final LeaseEnvironment leases) {
         return Behaviors.setup(context -> new VoteQuorumActor(
                 context,
                 settings.modes().isTrackingExpectedVotes() ? settings.tracking(store.load()) : settings,
                 time,
                 store,
                 rosters,
-                lease,
-                randomBits));
+                leases));
     }
 
     private VoteQuorumActor(
@@ -118,10 +117,9 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             final RingTime time,
             final ExpectedVotesStore store,
             final RosterStore rosters,
-            final LeaseTerm lease,
-            final long randomBits) {
+            final LeaseEnvironment leases) {
         super(context);
-        this.lease = lease;
+        lease = new LeaseKeeper(leases, time, context.getSelf().narrow());
         this.rosters = rosters;
         final Optional<RosterRecord> stored = settings.hasProvider() ? rosters.load() : Optional.empty();
 
@@ -133,11 +131,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                         stored,
                         isDamaged,
                         rosters.lost().orElse(LostRoster.UNKNOWN),
-                        randomBits,
+                        leases.life(),
                         rosters::hasReplicatedData));
 
         this.time = time;
-        updateLease(core.status());
+        lease.onStatus(core.status(), core);
         this.store = store;
         final ActorRef<ProtocolMessage> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new VoteQuorum.DeadlinesDue(time.nowNs())));
@@ -146,12 +144,22 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     @Override
     public Receive<ProtocolMessage> createReceive() {
         return newReceiveBuilder()
+                .onMessage(PeerSignal.class, m -> {
+                    lease.onSignal(m);
+                    return applied();
+                })
+                .onMessage(LeaseCommand.class, m -> {
+                    lease.onCommand(m);
+                    return applied();
+                })
                 .onMessage(ServiceEvent.ConfigurationChanged.class, this::onConfiguration)
                 .onMessage(ServiceEvent.Synchronised.class, m -> {
-                    core.onSynchronised(m.contributions(), effects);
+                    core.onSynchronised(lease.onSynchronised(m.contributions()), effects);
+                    lease.onCounted(core);
                     return applied();
                 })
                 .onMessage(ServiceEvent.DeliverySuspended.class, m -> {
+                    lease.onSuspended();
                     core.onSuspended(effects);
                     return applied();
                 })
@@ -161,6 +169,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                                     .map(said -> new SaidMessage(said.sender(), said.body()))
                                     .toList(),
                             effects);
+                    lease.onCounted(core);
                     return applied();
                 })
                 .onMessage(ServiceEvent.CreditReturned.class, m -> this)
@@ -201,7 +210,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 })
                 .onMessage(VoteQuorum.DeviceCommand.class, this::onDevice)
                 .onMessage(VoteQuorum.AnnounceLeave.class, m -> {
-                    isLeaving = true;
+                    lease.end();
+                    endLeaseOfPendingDecision();
                     core.onLeave(effects);
                     m.replyTo().tell(Done.getInstance());
                     return applied();
@@ -225,7 +235,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 .onMessage(VoteQuorum.Wire.class, m -> {
                     barrier = m.barrier();
                     holder = m.holder();
-                    return this;
+                    return applied();
                 })
                 .onSignal(PostStop.class, signal -> onStopped())
                 .build();
@@ -233,7 +243,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
 
     /** The application may outlive a node that has failed. Its locks and singletons must not. */
     private Behavior<ProtocolMessage> onStopped() {
-        lease.quorate(false);
+        lease.end();
+        endLeaseOfPendingDecision();
         if (core.status().verdict().isQuorate()) {
             tell(new VoteQuorum.VerdictChanged(core.status().pending()));
         }
@@ -255,30 +266,35 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             deviceCallers.forEach(caller -> caller.tell(new VoteQuorum.DeviceAnswer("")));
             deviceCallers.clear();
         }
-        alarm.set(core.deadlineNs());
+        alarm.set(Math.min(lease.advance(barrier), core.deadlineNs()));
         return this;
     }
 
     private Behavior<ProtocolMessage> onConfiguration(final ServiceEvent.ConfigurationChanged changed) {
         if (changed.configuration() instanceof TransitionalConfiguration transitional) {
             lastLeft = transitional.left();
-            continuity.onLeft(transitional.left());
-            leaseStart.onLeft(transitional.left(), time.nowNs());
+            lease.onLeft(transitional.left());
         } else if (changed.configuration() instanceof RegularConfiguration regular) {
             log("Sync members", regular.members());
             logUnlessEmpty("Sync joined", regular.joined());
             logUnlessEmpty("Sync left", lastLeft);
             lastLeft = NodeSet.EMPTY;
-            if (hasLease && !continuity.haveStayed(regular.joined())) {
+            if (!lease.onInstalled(regular)) {
                 // Notify before this node sends anything on the new ring, that is, before another node can rely on it.
-                hasLease = false;
-                tell(new VoteQuorum.VerdictChanged(core.status()));
+                endLeaseOfPendingDecision();
             }
             core.onConfiguration(regular, time.nowNs(), effects);
             ring = new VoteQuorum.RingBegun(regular.ringId(), regular.members());
             ringSubscribers.forEach(subscriber -> subscriber.tell(ring));
         }
         return applied();
+    }
+
+    private void endLeaseOfPendingDecision() {
+        if (hasLease) {
+            hasLease = false;
+            tell(new VoteQuorum.VerdictChanged(core.status()));
+        }
     }
 
     private Behavior<ProtocolMessage> request(
@@ -313,7 +329,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
 
     @Override
     public void contribute(final QuorumEffect.Contribute effect) {
-        barrier.tell(new BarrierCommand.Contribute(effect.ringId(), ServiceId.VOTEQUORUM, effect.contribution()));
+        lease.contribute(effect.contribution());
     }
 
     @Override
@@ -324,7 +340,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     @Override
     public void publish(final QuorumEffect.Publish effect) {
         final QuorumStatus status = effect.status();
-        final boolean isPrimary = updateLease(status);
+        final boolean isPrimary = lease.onStatus(status, core);
         final QuorumStatus count = new QuorumStatus(
                 status.verdict(),
                 status.ringId(),
@@ -339,11 +355,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         lastCount = count;
         rosterSubscribers.forEach(subscriber -> subscriber.tell(new VoteQuorum.VerdictChanged(status)));
         if (status.verdict().state() == QuorumVerdict.State.PENDING) {
-            final Duration remaining = wasPrimary && !isLeaving ? lease.remainingAfterRing() : Duration.ZERO;
+            final Duration remaining = lease.remaining();
             hasLease = !remaining.isZero();
             tell(new VoteQuorum.VerdictChanged(status, remaining));
         } else {
-            continuity.onVerdict();
+            hasLease = false;
             if (status.verdict().isQuorate() && !isPrimary && (wasPrimary || !wasQuorate)) {
                 QUORUM.warn("No lease, lock or singleton of Totemic is granted: {}", PrimaryRule.NOT_PRIMARY);
             }
@@ -354,22 +370,6 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             }
             logRoster(status);
         }
-    }
-
-    /** Returns whether the ring is primary. */
-    private boolean updateLease(final QuorumStatus status) {
-        final PrimaryRule rule = LeaseStart.ruleOf(
-                core.countedBy(), lease.isFenced(), status.device().votes());
-        final boolean isPrimary = rule.isPrimary(status.members(), status.verdict());
-        if (!isPrimary) {
-            lease.quorate(false);
-        }
-        lease.counted(
-                status.ringId(),
-                rule,
-                isPrimary ? leaseStart.onPrimary(status, rule, lease.termNs(), time.nowNs()) : Long.MIN_VALUE);
-        lease.quorate(isPrimary);
-        return isPrimary;
     }
 
     private void tell(final VoteQuorum.VerdictChanged changed) {

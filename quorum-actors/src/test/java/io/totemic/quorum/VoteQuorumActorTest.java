@@ -6,6 +6,7 @@ package io.totemic.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
@@ -25,8 +26,12 @@ import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
 import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
+import io.totemic.quorum.lease.LeaseEnvironment;
+import io.totemic.quorum.lease.PromiseStore;
+import io.totemic.quorum.lease.core.LeaseSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
+import io.totemic.totem.RingProbe;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
@@ -70,7 +75,31 @@ class VoteQuorumActorTest {
     private final StoppedTime time = new StoppedTime();
     private final LeaseTerm lease = new LeaseTerm(time::nowNs);
     private final BehaviorTestKit<ProtocolMessage> actor = BehaviorTestKit.create(VoteQuorumActor.create(
-            settings(SELF, TallyModes.PLAIN), time, ExpectedVotesStore.NONE, RosterStore.NONE, lease, 0));
+            settings(SELF, TallyModes.PLAIN),
+            time,
+            ExpectedVotesStore.NONE,
+            RosterStore.NONE,
+            new LeaseEnvironment(
+                    new LeaseSettings(SELF, 10, 12, 12, 0, true),
+                    lease,
+                    new StoredPromise(),
+                    0,
+                    node -> 1,
+                    (node, pulse) -> {},
+                    TestInbox.<MembershipActor.Command>create().getRef(),
+                    RingProbe.NONE)));
+
+    private static final class StoredPromise implements PromiseStore {
+        @Override
+        public long load() {
+            return 12;
+        }
+
+        @Override
+        public void store(final long promiseNs, final Runnable onDone) {
+            onDone.run();
+        }
+    }
 
     /** A clock that stands still and whose alarms never fire. */
     private static final class StoppedTime implements RingTime {
@@ -165,7 +194,7 @@ class VoteQuorumActorTest {
         actor.run(new VoteQuorum.Subscribe(subscriber.getRef()));
         actor.run(new ServiceEvent.ConfigurationChanged(REGULAR));
         barrier.getAllReceived();
-        lease.renewUntil(2);
+        lease.rotated(RING, 0, 1, 2);
         actor.run(synchronised());
         assertThat(lease.lease().isHeld()).isTrue();
         actor.run(new ServiceEvent.DeliverySuspended());
@@ -186,12 +215,12 @@ class VoteQuorumActorTest {
     @Test
     void shouldEndItsLeaseWhenSomebodyComesBack() {
         begin();
-        lease.renewUntil(5);
+        lease.rotated(RING, 0, 1, 5);
         actor.run(new VoteQuorum.Subscribe(subscriber.getRef()));
         subscriber.getAllReceived();
 
         actor.run(new ServiceEvent.DeliverySuspended());
-        lease.renewUntil(Long.MIN_VALUE);
+
         actor.run(new ServiceEvent.ConfigurationChanged(
                 new TransitionalConfiguration(RING, RING, NodeSet.of(SELF), NodeSet.of(OTHER))));
         assertThat(subscriber.receiveMessage().lease()).isEqualTo(Duration.ofNanos(4));

@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The clock of one node, which outlives its incarnations: virtual time plus the jumps of the clock. */
+/** The clock of one node, which outlives its incarnations: virtual time plus its drift and its jumps. */
 final class SimulatedClock implements RingTime {
+
+    private static final long PER_MILLE = 1000;
 
     private final SimulatedScheduling scheduling;
 
     private final List<SimulatedNode.SimulatedAlarm> alarms = new ArrayList<>();
     private Function<Runnable, SimulatedNode.SimulatedAlarm> newAlarm;
     private long aheadNs;
+    private int fasterPerMille;
 
     SimulatedClock(final SimulatedScheduling scheduling) {
         this.scheduling = scheduling;
@@ -43,7 +46,20 @@ final class SimulatedClock implements RingTime {
 
     @Override
     public long nowNs() {
-        return scheduling.nowNs() + aheadNs;
+        return scheduling.nowNs() + scheduling.nowNs() * fasterPerMille / PER_MILLE + aheadNs;
+    }
+
+    /** Lets the clock run faster than virtual time. Called before the node first starts. */
+    void drift(final int newFasterPerMille) {
+        fasterPerMille = newFasterPerMille;
+    }
+
+    /** The virtual time at which this clock has reached {@code atNs}, unless it jumps; the present one if it has. */
+    long virtualNs(final long atNs) {
+        if (atNs <= nowNs()) {
+            return scheduling.nowNs();
+        }
+        return -Math.floorDiv((aheadNs - atNs) * PER_MILLE, PER_MILLE + fasterPerMille);
     }
 
     @Override

@@ -70,11 +70,20 @@ final class SimulatedConfig {
                     .append(totem.getOrDefault(Scenario.VOTES + i, "1"))
                     .append("\n}\n");
         }
-        return text.append("}\n").toString();
+        text.append("}\n");
+        if (totem.containsKey(Scenario.SILENCE)) {
+            text.append("totemic {\nsilence: ")
+                    .append(totem.get(Scenario.SILENCE))
+                    .append("\n}\n");
+        }
+        return text.toString();
     }
 
     private static boolean isElsewhere(final String key) {
-        return key.equals(Scenario.GROUP_LIMITS) || key.equals(Scenario.ATTACKER) || Scenario.isOfVotes(key);
+        return key.equals(Scenario.GROUP_LIMITS)
+                || key.equals(Scenario.SILENCE)
+                || key.equals(Scenario.ATTACKER)
+                || Scenario.isOfVotes(key);
     }
 
     /** Settings of the group service; those of production unless the scenario has others. */

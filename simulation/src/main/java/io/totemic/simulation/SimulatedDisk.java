@@ -10,6 +10,7 @@ import io.totemic.quorum.ExpectedVotesStore;
 import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
+import io.totemic.quorum.lease.PromiseStore;
 import io.totemic.storage.Disk;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.StoredState;
@@ -40,6 +41,7 @@ final class SimulatedDisk {
     private final SimulatedDirectory replicas;
     private long stored;
     private int storedVotes;
+    private long storedPromiseNs;
     private RosterRecord storedRoster;
     private final TreeMap<String, LifeStore.Life> lives = new TreeMap<>();
     private int losses;
@@ -66,6 +68,7 @@ final class SimulatedDisk {
         // A node without a file uses the time of day, in ms.
         stored = scheduling.nowNs() / 1_000_000;
         storedVotes = 0;
+        storedPromiseNs = 0;
         lives.clear();
         replicas.lose();
         losses++;
@@ -130,7 +133,7 @@ final class SimulatedDisk {
 
         /** The files as values, for a node without a {@link SimulatedHost}. */
         StoredState stored() {
-            return new StoredState(this, expectedVotes(), rosters(), lives());
+            return new StoredState(this, expectedVotes(), rosters(), lives(), promises());
         }
 
         /** Runs the write of a small file when the disk gets to it. */
@@ -168,6 +171,24 @@ final class SimulatedDisk {
                         if (!isClosed) {
                             storedVotes = Math.max(storedVotes, votes);
                         }
+                    });
+                }
+            };
+        }
+
+        /** The file with the longest promise. */
+        PromiseStore promises() {
+            return new PromiseStore() {
+                @Override
+                public long load() {
+                    return storedPromiseNs;
+                }
+
+                @Override
+                public void store(final long promiseNs, final Runnable onDone) {
+                    execute(() -> {
+                        storedPromiseNs = promiseNs;
+                        onDone.run();
                     });
                 }
             };

@@ -36,6 +36,7 @@ public final class SimulatedHost {
     private final NodeId node;
     private final SimulatedScheduling scheduling;
     private final SimulatedDisk disk;
+    private final SimulatedClock clock;
     private final MemoryFiles files = new MemoryFiles();
     private ClusterConfig config;
     private long firstDayMs = 1L << 35;
@@ -45,10 +46,12 @@ public final class SimulatedHost {
             final NodeId node,
             final SimulatedScheduling scheduling,
             final SimulatedDisk disk,
+            final SimulatedClock clock,
             final ClusterConfig config) {
         this.node = node;
         this.scheduling = scheduling;
         this.disk = disk;
+        this.clock = clock;
         this.config = config;
     }
 
@@ -60,6 +63,11 @@ public final class SimulatedHost {
     /** Replaces the configuration file, which the node reads at its next start or reload. */
     public void edit(final ClusterConfig edited) {
         config = edited;
+    }
+
+    /** Lets the clock of the ring and its leases run faster than virtual time. Call it before the first start. */
+    public void drift(final int fasterPerMille) {
+        clock.drift(fasterPerMille);
     }
 
     /** Sets the calendar ahead. */

@@ -126,6 +126,7 @@ final class SimulatedNode {
                 stored.ringIds(),
                 stored.expectedVotes(),
                 stored.rosters(),
+                stored.promises(),
                 keys.store(this),
                 file.apply(this),
                 bound -> scheduling.random().nextLong(bound),
@@ -135,7 +136,8 @@ final class SimulatedNode {
                 () -> duty = null,
                 Props.empty(),
                 this::execute,
-                probe.unless(() -> isDead));
+                probe.unless(() -> isDead),
+                probe.unless(() -> isDead).leasesBy(clock));
         guardian = spawn(NodeGuardian.create(settings, runtime, protocolActors, terminated), "node-" + process.node());
         wake();
     }
@@ -395,7 +397,7 @@ final class SimulatedNode {
                 event = null;
             }
             if (dueNs != Deadlines.NONE) {
-                event = scheduling.schedule(dueNs - clock.nowNs(), this::fire);
+                event = scheduling.schedule(clock.virtualNs(dueNs) - scheduling.nowNs(), this::fire);
             }
         }
 

@@ -180,7 +180,7 @@ final class SimulatedNodes {
     SimulatedHost host(final NodeId node, final ClusterConfig config, final Supplier<TotemicNode> running) {
         final Place place = place(node);
         if (place.host == null) {
-            place.host = new SimulatedHost(node, scheduling, place.disk, config);
+            place.host = new SimulatedHost(node, scheduling, place.disk, place.clock, config);
             place.hostFile = place.host.fileOf(running);
         }
         return place.host;

@@ -7,11 +7,13 @@ package io.totemic.simulation;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
+import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.simulation.check.FrameId;
+import io.totemic.simulation.check.LeaseLog;
 import io.totemic.simulation.check.ReloadTrace;
 import io.totemic.simulation.check.Trace;
 import io.totemic.totem.RingProbe;
@@ -54,6 +56,17 @@ final class TraceProbe implements RingProbe {
     /** The same probe, which records nothing once {@code newIsMute} is true. */
     TraceProbe unless(final BooleanSupplier newIsMute) {
         return new TraceProbe(trace, process, log, names, nowNs, newIsMute);
+    }
+
+    /** Records the lease of a process with this clock. */
+    LeaseTerm.Observer leasesBy(final SimulatedClock clock) {
+        final LeaseLog leases = trace.quorum().leasesOf(process);
+        return (ring, fromNs, untilNs) -> {
+            if (ring != null && !isMute.getAsBoolean()) {
+                leases.changed(
+                        names.nameOf(ring), nowNs.getAsLong(), clock.virtualNs(fromNs), clock.virtualNs(untilNs));
+            }
+        };
     }
 
     @Override

@@ -69,8 +69,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
         this.time = time;
         this.frames = frames;
         core = new TokenHolder(settings);
-        tokenNs = settings.timers().tokenNs();
-        leaseNs = tokenNs;
+
         final ActorRef<ProtocolMessage> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new HolderCommand.DeadlinesDue(time.nowNs())));
     }
@@ -143,7 +142,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
     private Behavior<ProtocolMessage> applied() {
         effects.drainTo(HolderEffect::applyTo, this);
         alarm.set(core.nextDeadlineNs());
-        lease.renew(core.leaseSinceNs(), core.leaseTermNs());
+        lease.rotated(core.ringId(), core.leaseSinceNs(), core.tokenCameNs(), core.leaseTermNs());
         if (core.leaseTermNs() != tokenNs || lease.termNs() != leaseNs) {
             tokenNs = core.leaseTermNs();
             leaseNs = lease.termNs();

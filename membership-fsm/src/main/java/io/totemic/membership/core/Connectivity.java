@@ -60,6 +60,7 @@ final class Connectivity {
     private long gatherBeganNs;
     private Partner partner;
     private NodeSet announcedHeard = NodeSet.EMPTY;
+    private NodeSet keptOut = NodeSet.EMPTY;
 
     Connectivity(final MembershipSettings settings) {
         self = settings.self();
@@ -163,7 +164,15 @@ final class Connectivity {
     /** Whether calls of {@code node} are ignored: as far as known it cannot join, or it was lost too often. */
     boolean isQuarantined(final NodeId node, final long nowNs) {
         final Peer peer = peers.get(node);
-        return peer != null && (peer.isQuarantined() || peer.isWaiting(nowNs));
+        return peer != null && (peer.isQuarantined() || isWaiting(peer, nowNs));
+    }
+
+    void keepOut(final NodeSet nodes) {
+        keptOut = nodes;
+    }
+
+    private boolean isWaiting(final Peer peer, final long nowNs) {
+        return peer.isWaiting(nowNs) || keptOut.contains(peer.node());
     }
 
     /**
@@ -330,7 +339,7 @@ final class Connectivity {
                     || !peer.reportedRing().equals(isOther ? otherRing : ringId)
                     || !hearing.members().equals(isOther ? others : members)
                     || !union.minus(node).isSubsetOf(hearing.heard())
-                    || (isOther && peer.isWaiting(nowNs))) {
+                    || (isOther && isWaiting(peer, nowNs))) {
                 return false;
             }
         }

@@ -23,7 +23,11 @@ public enum GatherReason {
     INTERFACE_CHANGE(15, "interface change"),
 
     /** Not in Corosync. */
-    NODE_ENDED(16, "the process of a node has ended");
+    NODE_ENDED(16, "the process of a node has ended"),
+    /** Not in Corosync. */
+    NODE_SILENT(17, "a node does not answer"),
+    /** Not in Corosync. */
+    LEASE_ENDED(18, "the quorum lease has ended, or its term has changed");
 
     private final int number;
     private final String text;

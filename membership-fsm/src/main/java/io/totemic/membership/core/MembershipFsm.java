@@ -39,6 +39,8 @@ import java.util.function.LongUnaryOperator;
  * failed to receive  GATHER 6               dropped                      dropped                    GATHER 6
  * node ended         a member: exclude,     a candidate: exclude,        a member: exclude,         the same
  *                    GATHER 16              GATHER 16                    GATHER 16
+ * node silent        exclude; GATHER 17     the same                     the same                   the same
+ * lease ended        GATHER 18              dropped                      dropped                    dropped
  * seal report,       dropped                dropped                      after both: send           dropped
  *   ring seq on disk                                                     commit token
  * recovery complete  dropped                dropped                      dropped                    OPERATIONAL
@@ -245,6 +247,27 @@ public final class MembershipFsm {
         if (isListening() && !node.equals(self())) {
             state.onEnded(node, nowNs, out);
         }
+    }
+
+    /** Pulses show that the ring is better off without these nodes, so there is no need to wait for a timeout. */
+    public void onSilent(final NodeSet nodes, final long nowNs, final Effects<MembershipEffect> out) {
+        final NodeSet silent = sets.candidates().and(nodes).minus(self());
+        if (isListening() && !silent.isEmpty()) {
+            exclude(silent);
+            enterGather(GatherReason.NODE_SILENT, nowNs, out);
+        }
+    }
+
+    /** This node cannot continue on {@code ring} with the lease that it has. */
+    public void onLeaseEnded(final RingId ring, final long nowNs, final Effects<MembershipEffect> out) {
+        if (isListening() && ring.equals(ringId) && state instanceof Operational) {
+            enterGather(GatherReason.LEASE_ENDED, nowNs, out);
+        }
+    }
+
+    /** From now on, calls of these nodes are ignored because of their pulses. */
+    public void onKeptOut(final NodeSet nodes) {
+        connectivity.keepOut(nodes);
     }
 
     /** Readmits all nodes that were excluded for a time because they were lost too often, and returns them. */

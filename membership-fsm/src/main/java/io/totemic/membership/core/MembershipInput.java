@@ -28,7 +28,9 @@ public enum MembershipInput {
     COMMIT_TOKEN_RETRANSMIT_DEADLINE,
     SEND_JOIN_DEADLINE,
     HEARING_DEADLINE,
-    OWN_LEAVE;
+    OWN_LEAVE,
+    NODE_SILENT,
+    LEASE_ENDED;
 
     /** The input that corresponds to {@code deadline}. */
     public static MembershipInput of(final MembershipDeadline deadline) {

@@ -10,6 +10,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -47,6 +48,9 @@ public final class FrameCodec {
         if (message instanceof Nodelist nodelist) {
             return NodelistCodec.encode(nodelist, buffer, offset);
         }
+        if (message instanceof Pulse pulse) {
+            return PulseCodec.encode(pulse, buffer, offset);
+        }
         return TokenHoldCancelCodec.encode((TokenHoldCancel) message, buffer, offset);
     }
 
@@ -67,6 +71,7 @@ public final class FrameCodec {
             case FrameLayout.TYPE_COMMIT_TOKEN -> CommitTokenCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_TOKEN_HOLD_CANCEL -> TokenHoldCancelCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_NODELIST -> NodelistCodec.decode(buffer, offset, length, order);
+            case FrameLayout.TYPE_PULSE -> PulseCodec.decode(buffer, offset, order);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

@@ -45,7 +45,7 @@ class FrameSanityTest {
     void shouldRejectAnotherMagicVersionOrType() {
         assertThat(withU8(MESSAGE, 0, 0x71)).isEqualTo(FrameFault.MAGIC);
         assertThat(withU8(MESSAGE, 2, 2)).isEqualTo(FrameFault.VERSION);
-        assertThat(withU8(MESSAGE, 3, 7)).isEqualTo(FrameFault.TYPE);
+        assertThat(withU8(MESSAGE, 3, 31)).isEqualTo(FrameFault.TYPE);
         assertThat(withU8(MESSAGE, 3, 0xFF)).isEqualTo(FrameFault.TYPE);
     }
 

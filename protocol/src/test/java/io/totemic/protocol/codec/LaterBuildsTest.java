@@ -130,7 +130,7 @@ class LaterBuildsTest {
     @Test
     void shouldDropAFrameOfATypeThatItDoesNotKnow() {
         final byte[] frame = Frames.encode(new TokenHoldCancel(NODE_1, RING));
-        frame[FrameLayout.TYPE_OFFSET] = 7;
+        frame[FrameLayout.TYPE_OFFSET] = 31;
 
         assertThat(Frames.check(frame)).isEqualTo(FrameFault.TYPE);
     }

@@ -15,6 +15,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -36,7 +37,8 @@ final class TotemMessages {
                 leaves(),
                 commitTokens(),
                 holdCancels(),
-                nodelists());
+                nodelists(),
+                pulses());
     }
 
     static Arbitrary<NodeId> nodes() {
@@ -117,6 +119,23 @@ final class TotemMessages {
         return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
                 .as((sender, proc, failed, ringSeq, capabilities) ->
                         new Join(sender, proc.minus(sender), failed.plus(sender), ringSeq, true, capabilities));
+    }
+
+    static Arbitrary<Pulse> pulses() {
+        final Arbitrary<Long> any = Arbitraries.longs();
+        final Arbitrary<Long> times = Arbitraries.longs().between(0, Pulse.TIME_MAX_NS);
+        final Arbitrary<Pulse.Body> bodies = Arbitraries.oneOf(
+                Combinators.combine(any, times, times).as(Pulse.Question::new),
+                Combinators.combine(any, any, times, any).as(Pulse.Echo::new));
+        return Combinators.combine(
+                        nodes(),
+                        any,
+                        any,
+                        bodies,
+                        Combinators.combine(nodeSets(0), nodeSets(0), nodeSets(0))
+                                .as(Pulse.Suspects::new),
+                        any.list().ofMaxSize(Pulse.ENDED_MAX))
+                .as(Pulse::new);
     }
 
     static Arbitrary<Nodelist> nodelists() {

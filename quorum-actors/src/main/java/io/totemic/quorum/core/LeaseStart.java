@@ -4,15 +4,19 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.RingId;
+import java.util.Comparator;
+import java.util.Map;
 
 /**
- * Determines which rings have a lease, and when it begins. A member protects the leases of its last ring by waiting for
- * silent nodes, unless it was restarted and has forgotten them. So a new lease waits for one term if those who have
- * certainly not forgotten are too few to have been on every primary ring.
+ * Determines which rings have a lease, and when it begins. A member protects earlier leases by its promises, unless it
+ * was restarted and has forgotten them. So a new lease waits while those who have certainly forgotten nothing are too
+ * few to have been on every primary ring.
  *
  * <p>Not thread-safe; called only by the votequorum actor.
  */
@@ -48,8 +52,34 @@ public final class LeaseStart {
         ring = null;
     }
 
-    /** The ring of this status is primary. Returns when its lease, which lasts {@code termNs}, may begin. */
-    public long onPrimary(final QuorumStatus status, final PrimaryRule rule, final long termNs, final long nowNs) {
+    /** Whether only a majority of the roster can be primary while the votes are as in this count. */
+    public static boolean needsMajority(
+            final VoteQuorumSettings settings, final boolean isFenced, final QuorumExplanation count) {
+        if (ruleOf(settings, isFenced, count.deviceVotes()).trust() == PrimaryRule.Trust.NOTHING) {
+            return true;
+        }
+        final TallyModes modes = settings.modes();
+        final boolean hasSmallQuorums = modes.isTwoNode()
+                || modes.isLastManStanding()
+                || modes.tieBreaker().isOn()
+                || settings.device().isPresent();
+        return !(isFenced && hasSmallQuorums)
+                && !modes.allowsDownscale()
+                && count.expectedVotes()
+                        >= settings.roster().votesOf(settings.roster().nodes())
+                && settings.votes().entrySet().containsAll(count.votes().entrySet());
+    }
+
+    /**
+     * The ring of this status is primary. Returns when its lease may begin.
+     *
+     * @param forgottenUntilNs for each member, when the promises of its previous process have ended
+     */
+    public long onPrimary(
+            final QuorumStatus status,
+            final PrimaryRule rule,
+            final Map<NodeId, Long> forgottenUntilNs,
+            final long nowNs) {
         if (ring == null || !ring.equals(status.ringId())) {
             ring = status.ringId();
             members = status.members();
@@ -57,8 +87,24 @@ public final class LeaseStart {
             final boolean mayOverlap = !rule.nodes().minus(members).isEmpty()
                     && rule.isMajority(members)
                     && rule.isMajority(rule.nodes().minus(steady));
-            startNs = mayOverlap ? nowNs + termNs : Long.MIN_VALUE;
+            final long knownNs = mayOverlap ? promisesKnownNs(rule, forgottenUntilNs) : nowNs;
+            startNs = knownNs > nowNs ? knownNs : Long.MIN_VALUE;
         }
         return startNs;
+    }
+
+    /** When each majority has a member that knows all its promises. */
+    private long promisesKnownNs(final PrimaryRule rule, final Map<NodeId, Long> forgottenUntilNs) {
+        NodeSet unknown = rule.nodes().minus(steady);
+        long knownNs = Long.MIN_VALUE;
+        for (final NodeId member : members.asList().stream()
+                .sorted(Comparator.comparing(forgottenUntilNs::get))
+                .toList()) {
+            if (rule.isMajority(unknown)) {
+                unknown = unknown.minus(member);
+                knownNs = forgottenUntilNs.get(member);
+            }
+        }
+        return knownNs;
     }
 }

@@ -322,6 +322,11 @@ public final class RingTally {
         return isSuspended || !isSynchronised ? "a configuration is being formed" : rosters.refusalOf(changed.roster());
     }
 
+    /** The latest count, whether it was published or not; empty while the roster is not agreed, or changes. */
+    public Optional<QuorumExplanation> settledCount() {
+        return rosters.isSettled() ? Optional.of(rosters.explanation()) : Optional.empty();
+    }
+
     /** The settings with the roster by which this node counts. */
     public VoteQuorumSettings countedBy() {
         return rosters.isAgreed() ? settings.with(rosters.agreed()) : settings;

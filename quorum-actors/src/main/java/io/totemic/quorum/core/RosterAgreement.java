@@ -362,6 +362,11 @@ final class RosterAgreement {
         return roster.nodes().equals(ring()) && agreed.isDecidingHalf(informed);
     }
 
+    /** Whether the roster is agreed, and no change of it is open. */
+    boolean isSettled() {
+        return current != null && isAgreed() && change == null;
+    }
+
     /** Whether the members are about to agree on another roster. */
     boolean isChanging() {
         return change != null && deciding().isQuorate();

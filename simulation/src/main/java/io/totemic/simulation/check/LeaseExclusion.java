@@ -4,25 +4,27 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * P6: at no time do two nodes hold quorum on two rings that are quorate by a majority. This is checked by the clock,
- * not only in the causal order: a node that is cut off loses quorum within the token timeout, and the others need
- * longer than that to be quorate without it.
+ * P6: once a ring has had a quorum lease, no process that is not on it holds the lease of an earlier ring. This is
+ * checked by the clock, not only in the causal order, for rings that are quorate by a majority.
  *
- * <p>There are two exceptions. A member of both rings that died and came back within the token timeout has forgotten
- * the first one. And the clock of a member of the later ring may have jumped while the member had to wait: leases
- * require clocks that run at the same rate.
+ * <p>The exception is a member of the later ring whose clock jumped while it had to wait: leases require clocks whose
+ * rates differ by at most a tenth.
  */
 public final class LeaseExclusion implements Checker {
+
+    private record Held(Trace.ProcessId process, LeaseLog.Holding holding) {}
 
     @Override
     public String id() {
@@ -31,55 +33,41 @@ public final class LeaseExclusion implements Checker {
 
     @Override
     public String property() {
-        return "two rings never have a quorum lease by majority at the same time";
+        return "no node has a quorum lease once a later ring without it has had one";
     }
 
     @Override
     public void check(final Trace trace, final Consumer<String> violations) {
-        final List<LeaseHolding> all = new ArrayList<>();
-        for (final Trace.ProcessId process : trace.quorum().processes()) {
-            if (trace.isWhollyKnown(process.node())) {
-                all.addAll(LeaseHolding.of(trace, process));
-            }
+        final QuorumTrace quorum = trace.quorum();
+        final Set<RingId> majorities = quorum.majorities();
+        final Map<RingId, QuorumTrace.Reported> firstVerdicts = new HashMap<>();
+        final Map<RingId, Held> firstLeases = new LinkedHashMap<>();
+        final List<Held> all = new ArrayList<>();
+        for (final Trace.ProcessId process : quorum.processes()) {
+            quorum.reportedTo(process).stream()
+                    .filter(QuorumTrace.Reported::isQuorate)
+                    .forEach(each -> firstVerdicts.merge(each.ringId(), each, (a, b) -> a.atNs() <= b.atNs() ? a : b));
+            final Trace.Life life = trace.lives().get(process);
+            quorum.leasesOf(process).until(life == null ? Long.MAX_VALUE : life.toNs()).stream()
+                    .filter(holding -> majorities.contains(holding.ringId()))
+                    .forEach(holding -> all.add(new Held(process, holding)));
         }
-        all.removeIf(holding -> !holding.isMajority());
-        all.sort(Comparator.comparingLong(LeaseHolding::fromNs));
-        final Map<RingId, LeaseHolding> latest = new HashMap<>();
-        for (final LeaseHolding next : all) {
-            for (final LeaseHolding other : latest.values()) {
-                if (!other.ringId().equals(next.ringId())
-                        && other.toNs() > next.fromNs()
-                        && !hasForgetfulMember(trace, other, next)
-                        && !trace.quorum()
-                                .hasClockJumped(
-                                        next.members(),
-                                        other.toNs() - trace.quorum().longestTokenNs(),
-                                        next.fromNs())) {
-                    violations.accept(next.process() + " held quorum on ring " + next.ringId() + " from "
-                            + next.fromNs() + " ns on, and " + other.process() + " on ring " + other.ringId()
-                            + " until "
-                            + other.toNs() + " ns");
+        all.sort(Comparator.comparingLong(held -> held.holding.fromNs()));
+        all.forEach(held -> firstLeases.putIfAbsent(held.holding.ringId(), held));
+        firstLeases.forEach((ring, next) -> {
+            final QuorumTrace.Reported verdict = firstVerdicts.get(ring);
+            final NodeSet members = verdict.status().members();
+            for (final Held old : all) {
+                if (old.holding.toNs() > next.holding.fromNs()
+                        && !members.contains(old.process.node())
+                        && firstVerdicts.get(old.holding.ringId()).atNs() <= verdict.atNs()
+                        && !quorum.hasClockJumped(
+                                members, old.holding.toNs() - quorum.longestTokenNs(), next.holding.fromNs())) {
+                    violations.accept(next.process + " held quorum on ring " + ring + " from " + next.holding.fromNs()
+                            + " ns on, and " + old.process + " on ring " + old.holding.ringId() + " until "
+                            + old.holding.toNs() + " ns");
                 }
             }
-            final LeaseHolding before = latest.get(next.ringId());
-            if (before == null || before.toNs() < next.toNs()) {
-                latest.put(next.ringId(), next);
-            }
-        }
-    }
-
-    private static boolean hasForgetfulMember(final Trace trace, final LeaseHolding old, final LeaseHolding next) {
-        for (final Map.Entry<Trace.ProcessId, Trace.Life> each : trace.lives().entrySet()) {
-            final NodeId node = each.getKey().node();
-            final long sinceNs = next.fromNs() - each.getValue().fromNs();
-            if (old.members().contains(node)
-                    && next.members().contains(node)
-                    && each.getKey().incarnation() > 1
-                    && sinceNs >= 0
-                    && sinceNs < trace.quorum().longestTokenNs()) {
-                return true;
-            }
-        }
-        return false;
+        });
     }
 }

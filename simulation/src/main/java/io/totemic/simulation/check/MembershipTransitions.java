@@ -75,7 +75,9 @@ public final class MembershipTransitions implements Checker {
         for (final StateName any :
                 List.of(StateName.OPERATIONAL, StateName.GATHER, StateName.COMMIT, StateName.RECOVERY)) {
             gather(cells, any, MembershipInput.NODE_ENDED, GatherReason.NODE_ENDED);
+            gather(cells, any, MembershipInput.NODE_SILENT, GatherReason.NODE_SILENT);
         }
+        gather(cells, StateName.OPERATIONAL, MembershipInput.LEASE_ENDED, GatherReason.LEASE_ENDED);
         // Nobody else is left on the ring, and the node that called from outside already agrees.
         other(cells, StateName.OPERATIONAL, MembershipInput.LEAVE, COMMIT);
         other(cells, StateName.OPERATIONAL, MembershipInput.NODE_ENDED, COMMIT);

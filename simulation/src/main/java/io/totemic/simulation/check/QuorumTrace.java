@@ -55,6 +55,7 @@ public final class QuorumTrace {
     private final Set<NodeId> disturbed = new TreeSet<>();
     private final Map<NodeId, NavigableSet<Long>> clockJumps = new TreeMap<>();
     private final Map<Trace.ProcessId, TreeMap<Long, Times>> times = new HashMap<>();
+    private final Map<Trace.ProcessId, LeaseLog> leases = new HashMap<>();
     private long tokenNs;
     private boolean isPlain = true;
     private boolean hasProvider = true;
@@ -166,6 +167,11 @@ public final class QuorumTrace {
         return refused;
     }
 
+    /** When this process held the quorum lease. */
+    public LeaseLog leasesOf(final Trace.ProcessId process) {
+        return leases.computeIfAbsent(process, each -> new LeaseLog());
+    }
+
     Set<Trace.ProcessId> processes() {
         return received.keySet();
     }
@@ -184,23 +190,6 @@ public final class QuorumTrace {
         final TreeMap<Long, Times> changes = times.get(process);
         final Map.Entry<Long, Times> latest = changes == null ? null : changes.floorEntry(atNs);
         return latest == null ? new Times(tokenNs, tokenNs) : latest.getValue();
-    }
-
-    /**
-     * When the lease ends that a process has at {@code atNs}, counted from {@code sinceNs}, if no token renews it. It
-     * may be shortened before it ends.
-     */
-    long leaseEndNs(final Trace.ProcessId process, final long sinceNs, final long atNs) {
-        long endNs = sinceNs + timesOf(process, atNs).leaseNs();
-        for (final Map.Entry<Long, Times> change : times.getOrDefault(process, new TreeMap<>())
-                .tailMap(atNs, false)
-                .entrySet()) {
-            if (change.getKey() < endNs) {
-                final long changedNs = sinceNs + change.getValue().leaseNs();
-                endNs = Math.min(endNs, Math.max(change.getKey(), changedNs));
-            }
-        }
-        return endNs;
     }
 
     /** The longest token timeout that any process had. */

@@ -212,6 +212,10 @@ public record FaultProfile(
                     .map,
             true);
 
+    /** The faults of {@link #DEFAULT}, on nodes that exclude each other for silence. */
+    public static final FaultProfile SILENCE =
+            new FaultProfile("silence", DEFAULT.network, DEFAULT.meanFaultIntervalNs, DEFAULT.weights, true);
+
     /** All profiles. */
     public static final List<FaultProfile> ALL = List.of(
             DEFAULT,
@@ -229,7 +233,8 @@ public record FaultProfile(
             PROPOSALS,
             UPGRADE,
             ERRORS,
-            WILLS);
+            WILLS,
+            SILENCE);
 
     private FaultProfile(
             final String name,
@@ -271,6 +276,11 @@ public record FaultProfile(
     /** Whether its runs draw options of votequorum. */
     boolean isAboutVotes() {
         return name.equals(QUORUM.name);
+    }
+
+    /** Whether its runs set {@code totemic.silence}. */
+    boolean isAboutSilence() {
+        return name.equals(SILENCE.name);
     }
 
     /** Whether its runs change keys. */

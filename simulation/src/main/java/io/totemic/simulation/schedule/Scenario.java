@@ -19,8 +19,9 @@ import java.util.TreeSet;
  * @param durationNs length of the part with faults and traffic, in virtual time. After it everything is healed, and the
  *     run settles
  * @param network conditions of links that the schedule does not change
- * @param totem keys of corosync.conf's section totem and their values; {@link #GROUP_LIMITS}; {@link #ATTACKER}; keys
- *     of its section quorum, with the prefix {@code quorum.}; and {@code votes.N} for the votes of node N
+ * @param totem keys of corosync.conf's section totem and their values; {@link #GROUP_LIMITS}; {@link #ATTACKER}; {@link
+ *     #SILENCE}; keys of its section quorum, with the prefix {@code quorum.}; and {@code votes.N} for the votes of node
+ *     N
  * @param initialSeq number after which the sequences of each ring begin, unsigned; 0 in production
  * @param schedule what happens; no step is later than the duration
  */
@@ -51,6 +52,9 @@ public record Scenario(
      * replays and forges some. Its value is the mean time between two attempts, in ms.
      */
     public static final String ATTACKER = "attacker.interval_ms";
+
+    /** The key {@code silence} of section totemic. */
+    public static final String SILENCE = "totemic.silence";
 
     /** Highest number of nodes. */
     public static final int NODES_MAX = 64;

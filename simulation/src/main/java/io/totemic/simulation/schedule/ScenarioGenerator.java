@@ -145,6 +145,9 @@ final class ScenarioGenerator {
         if (profile.isAboutVotes()) {
             new QuorumOptions(new SplittableRandom(seed ^ SALT ^ QUORUM_SALT), nodes, durationNs).addTo(steps, totem);
         }
+        if (profile.isAboutSilence()) {
+            totem.put(Scenario.SILENCE, "400");
+        }
         if (profile.isAboutKeys()) {
             new KeyRotation(new SplittableRandom(seed ^ SALT ^ KEYS_SALT), nodes, durationNs).addTo(steps, totem);
         }

@@ -68,6 +68,7 @@ final class FaultsOfVerdicts {
         t.trace.quorum().received(process, received(ring, Rule.MAJORITY, 2, fromMs * MS));
         t.trace.happened(process, new Trace.TokenAccepted(ring, 1, 0, 0, fromMs * MS + 1));
         t.trace.happened(process, new Trace.TokenAccepted(ring, 2, 0, 0, fromMs * MS + 2));
+        t.trace.quorum().leasesOf(process).changed(ring, fromMs * MS + 2, fromMs * MS + 2, (fromMs + 200) * MS);
     }
 
     private static QuorumTrace.Reported received(
@@ -76,7 +77,13 @@ final class FaultsOfVerdicts {
         final QuorumExplanation why = new QuorumExplanation(rule, NODE_1, 3, totalVotes, 2, 0, votes, NODE_1);
         return new QuorumTrace.Reported(
                 ring,
-                new QuorumStatus(why.verdict(), ring, NodeSet.of(NODE_1, NODE_2), why, List.of(), Set.of()),
+                new QuorumStatus(
+                        why.verdict(),
+                        ring,
+                        ring.equals(RING_B) ? NodeSet.of(NODE_2) : NodeSet.of(NODE_1, NODE_2),
+                        why,
+                        List.of(),
+                        Set.of()),
                 atNs);
     }
 }

@@ -15,6 +15,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -56,6 +57,14 @@ final class ExampleFrames {
                 empty,
                 empty.filled(entries),
                 new TokenHoldCancel(THREE, RING),
+                new Pulse(ONE, 5, 6, new Pulse.Question(4, 900, 1000), Pulse.Suspects.NONE, List.of()),
+                new Pulse(
+                        THREE,
+                        7,
+                        8,
+                        new Pulse.Echo(5, 6, 900, 4),
+                        new Pulse.Suspects(MEMBERS, MEMBERS, NodeSet.of(ONE)),
+                        List.of(9L)),
                 new Nodelist(
                         ONE,
                         3,

@@ -313,6 +313,16 @@ public final class TokenHolder {
         return leaseSinceNs;
     }
 
+    /** The ring whose tokens are accepted; null if there is none. */
+    public RingId ringId() {
+        return ring == null ? null : ring.ringId;
+    }
+
+    /** When the last token of that ring arrived, in ns; {@code Long.MIN_VALUE} if none has. */
+    public long tokenCameNs() {
+        return ring == null ? NEVER_NS : ring.tokenCameNs;
+    }
+
     /** How long after {@link #leaseSinceNs} the others cannot have gone on without this node: the token timeout. */
     public long leaseTermNs() {
         return settings.timers().tokenNs();

@@ -13,6 +13,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -46,6 +47,7 @@ public final class FrameAdapter implements LoopDuty {
     private final ActorRef<MembershipActor.Command> membership;
     private final ActorRef<TrackerCommand> tracker;
     private final ActorRef<HolderCommand> holder;
+    private final ActorRef<PeerSignal> lease;
 
     private KnownIds known;
     private final Links.Receiver receiver = this::onFrame;
@@ -65,7 +67,8 @@ public final class FrameAdapter implements LoopDuty {
             final long resubscribeAfterNs,
             final ActorRef<MembershipActor.Command> membership,
             final ActorRef<TrackerCommand> tracker,
-            final ActorRef<HolderCommand> holder) {
+            final ActorRef<HolderCommand> holder,
+            final ActorRef<PeerSignal> lease) {
         this.links = links;
         this.publisher = publisher;
         this.intake = intake;
@@ -75,6 +78,7 @@ public final class FrameAdapter implements LoopDuty {
         this.membership = membership;
         this.tracker = tracker;
         this.holder = holder;
+        this.lease = lease;
     }
 
     /** The configuration was reloaded: replaces the nodelist, and the length of pauses as in the constructor. */
@@ -154,6 +158,7 @@ public final class FrameAdapter implements LoopDuty {
 
     private void onLastWill(final LastWill will) {
         if (intake.hasEnded(will)) {
+            lease.tell(new PeerSignal.LifeEnded(will.epoch()));
             membership.tell(new MembershipActor.NodeEnded(will.node()));
         }
     }
@@ -173,6 +178,7 @@ public final class FrameAdapter implements LoopDuty {
             publisher.counts().onReceived(FrameCounts.Kind.JOIN);
             if (join.isLeave()) {
                 intake.hasLeft(join.sender());
+                lease.tell(new PeerSignal.LifeEnded(intake.lifeOf(join.sender())));
             }
             membership.tell(new MembershipActor.JoinReceived(join));
         } else if (message instanceof CommitToken token) {
@@ -181,6 +187,8 @@ public final class FrameAdapter implements LoopDuty {
         } else if (message instanceof MergeDetect mergeDetect) {
             publisher.counts().onReceived(FrameCounts.Kind.MERGE_DETECT);
             membership.tell(new MembershipActor.MergeDetectReceived(mergeDetect));
+        } else if (message instanceof Pulse pulse) {
+            lease.tell(new PeerSignal.PulseReceived(pulse));
         } else if (message instanceof Nodelist nodelist) {
             membership.tell(new MembershipActor.NodelistReceived(nodelist));
         } else if (message instanceof TokenHoldCancel cancel) {

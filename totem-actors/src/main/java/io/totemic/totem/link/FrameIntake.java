@@ -69,6 +69,12 @@ public final class FrameIntake {
         lives = newLives;
     }
 
+    /** The epoch of the process of this node that was heard last; 0 if none was, or the node is not configured. */
+    public long lifeOf(final NodeId node) {
+        final int index = peers.indexOf(node);
+        return index < 0 ? 0 : lives[index];
+    }
+
     /** The nodelist. */
     NodeSet configured() {
         return configured;

@@ -21,6 +21,7 @@ import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.Nonce;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -127,6 +128,11 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
             final int to = Math.min(from + NODES_IN_FRAME, nodelist.size());
             sendControl(target, new Nodelist(self, edition, nodelist.size(), nodelist.subList(from, to), cluster));
         }
+    }
+
+    /** Sends a pulse to one other node. */
+    public void sendPulse(final NodeId target, final Pulse pulse) {
+        sendControl(target, pulse);
     }
 
     private void sendControl(final NodeId target, final TotemMessage message) {

@@ -42,6 +42,9 @@ public enum HistoryKind {
     /** A lock table on nodes with long pauses: tokens must grow, and the time with two holders is measured. */
     LOCK_TABLE_PAUSED(cluster -> new LockHistory(cluster, true)),
 
+    /** Leases and a lock on nodes with timers and clocks of their own, which are cut off, paused and restarted. */
+    LEASES(LeaseHistory::new),
+
     /** Locks and a map in the hands of code that blocks, throws, gives up and closes. */
     CALLERS(CallerHistory::new),
     /** A durable state through power failures and damaged files: nothing that a client has seen may be lost. */

@@ -15,7 +15,6 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
-import io.totemic.lock.Locks.NotHeld;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -25,6 +24,7 @@ import io.totemic.singleton.ClusterSingleton;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
@@ -161,10 +161,15 @@ final class PrimaryRingTest {
             assertThat(acquire(2)).isInstanceOf(Held.class);
             cluster.all().forEach(node -> cluster.totemic(node.value())
                     .reconfigure(config(options + ", totem.token = 5000")));
-            cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
-            assertThat(((NotHeld) acquire(1)).isTakeoverPending()).isTrue();
-            cluster.runFor(Duration.ofSeconds(2));
-            expectPrimary(1);
+            final CompletionStage<Attempt> waiting =
+                    new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));
+            final Duration crashedAt = cluster.runFor(A_WHILE).crash(2).now();
+            cluster.awaitRing(A_WHILE, 1).runFor(Duration.ofMillis(500));
+            assertThat(waiting.toCompletableFuture()).isNotDone();
+            assertThat(cluster.await(waiting, A_WHILE)).isInstanceOf(Held.class);
+            assertThat(cluster.now().minus(crashedAt).toMillis())
+                    .as("token and consensus, and up to one hold")
+                    .isBetween(11_000L, 12_100L);
         });
     }
 

@@ -1,0 +1,15 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.lease;
+
+/** Persists the length of the longest promise that a node makes. Called only on the ring loop. */
+public interface PromiseStore {
+
+    /** The stored time in ns; 0 if there is none. */
+    long load();
+
+    /** Stores a time, and then runs {@code onDone} on any thread. Not called again before that. */
+    void store(long promiseNs, Runnable onDone);
+}

@@ -1,0 +1,29 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.lease.core;
+
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.RingId;
+
+/**
+ * The last primary ring of this node, on which its lease rests.
+ *
+ * @param hasPromises whether all members make promises
+ * @param isMajorityEnough whether each later primary ring has a majority by {@code rule}. Otherwise it is only known to
+ *     share a node with this one
+ */
+public record PrimaryRing(
+        RingId ringId, NodeSet members, PrimaryRule rule, boolean hasPromises, boolean isMajorityEnough) {
+
+    /** Whether the next primary ring needs one of these nodes. */
+    boolean needsOneOf(final NodeSet nodes) {
+        return members.isSubsetOf(nodes) || (isMajorityEnough && rule.isMajority(nodes));
+    }
+
+    PrimaryRing needingAll() {
+        return new PrimaryRing(ringId, members, rule, hasPromises, false);
+    }
+}

@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.lease.core;
+
+import io.totemic.protocol.message.Pulse;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * What a member says about leases when a ring with promises is synchronised. It precedes the member's votes: its length
+ * u8, then these times in ns as u64, little-endian. Readers skip further fields.
+ *
+ * @param silenceNs the silence after which it wants nodes excluded; 0 for none
+ * @param patienceNs the longest silence that it can promise to wait for
+ * @param noticeNs how long after a token its holders may still act
+ * @param forgottenNs for how long promises of its previous process may still last
+ * @param takeoverNs for how long holders on lost nodes may still act
+ */
+public record Terms(long silenceNs, long patienceNs, long noticeNs, long forgottenNs, long takeoverNs) {
+
+    private static final int BYTES = 1 + 5 * Long.BYTES;
+
+    /** These terms, followed by the rest of a contribution. */
+    public byte[] before(final byte[] votes) {
+        return ByteBuffer.allocate(BYTES + votes.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put((byte) BYTES)
+                .putLong(silenceNs)
+                .putLong(patienceNs)
+                .putLong(noticeNs)
+                .putLong(forgottenNs)
+                .putLong(takeoverNs)
+                .put(votes)
+                .array();
+    }
+
+    /** The terms in a contribution; empty if it is malformed. */
+    public static Optional<Terms> of(final byte[] contribution) {
+        if (lengthIn(contribution) == 0) {
+            return Optional.empty();
+        }
+        final ByteBuffer buffer = ByteBuffer.wrap(contribution, 1, BYTES - 1).order(ByteOrder.LITTLE_ENDIAN);
+        return Optional.of(new Terms(time(buffer), time(buffer), time(buffer), time(buffer), time(buffer)));
+    }
+
+    /** What follows the terms in a contribution; nothing if it is malformed. */
+    public static byte[] votesOf(final byte[] contribution) {
+        final int length = lengthIn(contribution);
+        return length == 0 ? new byte[0] : Arrays.copyOfRange(contribution, length, contribution.length);
+    }
+
+    /** The silence of a ring: the longest of its members, unless one of them wants none or cannot wait that long. */
+    static long silenceOf(final Collection<Terms> all) {
+        final long longestNs = all.stream().mapToLong(Terms::silenceNs).reduce(0, Math::max);
+        return all.size() > 1 && all.stream().allMatch(each -> each.silenceNs > 0 && each.patienceNs >= longestNs)
+                ? longestNs
+                : 0;
+    }
+
+    private static int lengthIn(final byte[] contribution) {
+        final int length = contribution.length == 0 ? 0 : Byte.toUnsignedInt(contribution[0]);
+        return length >= BYTES && length <= contribution.length ? length : 0;
+    }
+
+    private static long time(final ByteBuffer buffer) {
+        return Math.max(0, Math.min(buffer.getLong(), Pulse.TIME_MAX_NS));
+    }
+}
