@@ -19,11 +19,11 @@ import io.totemic.protocol.message.MergeDetect;
  */
 final class Callers {
 
-    private final MembershipFsm fsm;
+    private final RingFormation fsm;
     private final Connectivity connectivity;
     private final Deadlines<MembershipDeadline> deadlines;
 
-    Callers(final MembershipFsm fsm, final Connectivity connectivity, final Deadlines<MembershipDeadline> deadlines) {
+    Callers(final RingFormation fsm, final Connectivity connectivity, final Deadlines<MembershipDeadline> deadlines) {
         this.fsm = fsm;
         this.connectivity = connectivity;
         this.deadlines = deadlines;
@@ -50,7 +50,7 @@ final class Callers {
      */
     boolean isTooSoon(final NodeId caller, final long nowNs) {
         if (fsm.installedMembers().size() == 1
-                || !fsm.sharedCapabilities().ofRing().has(Capability.HEARING_OF_CALLERS)
+                || !fsm.understanding.shared().ofRing().has(Capability.HEARING_OF_CALLERS)
                 || !connectivity.isTooSoon(caller, fsm.installedMembers(), nowNs)) {
             return false;
         }

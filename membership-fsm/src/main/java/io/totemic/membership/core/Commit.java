@@ -22,7 +22,7 @@ final class Commit extends MembershipState {
     private SealReport sealed;
     private boolean isPrepared;
 
-    Commit(final MembershipFsm fsm, final CommitToken token) {
+    Commit(final RingFormation fsm, final CommitToken token) {
         super(fsm);
         this.token = token;
     }

@@ -18,7 +18,7 @@ final class Gather extends MembershipState {
     /** A commit token that is accepted once all its members have been heard; null if there is none. */
     private CommitToken waiting;
 
-    Gather(final MembershipFsm fsm) {
+    Gather(final RingFormation fsm) {
         super(fsm);
         consensus = NodeSet.of(fsm.self());
     }

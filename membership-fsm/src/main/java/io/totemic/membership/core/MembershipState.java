@@ -15,9 +15,9 @@ import io.totemic.protocol.message.Join;
  */
 abstract sealed class MembershipState permits Operational, Gather, Commit, Recovery {
 
-    final MembershipFsm fsm;
+    final RingFormation fsm;
 
-    MembershipState(final MembershipFsm fsm) {
+    MembershipState(final RingFormation fsm) {
         this.fsm = fsm;
     }
 

@@ -11,7 +11,7 @@ import io.totemic.protocol.message.Join;
 /** State OPERATIONAL: a ring is installed and messages are ordered on it. */
 final class Operational extends MembershipState {
 
-    Operational(final MembershipFsm fsm) {
+    Operational(final RingFormation fsm) {
         super(fsm);
     }
 

@@ -20,7 +20,7 @@ final class Recovery extends MembershipState {
     private final CommitToken forwarded;
     private boolean isTokenStarted;
 
-    Recovery(final MembershipFsm fsm, final RecoveryPlan plan, final CommitToken forwarded) {
+    Recovery(final RingFormation fsm, final RecoveryPlan plan, final CommitToken forwarded) {
         super(fsm);
         this.plan = plan;
         this.forwarded = forwarded;

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * <p>There may be several pairs of original and replacement. After the mistake there may be further lines.
  * {@code profile: name} names the fault profile under which the mistake shows, if it is not the default one.
  * {@code scenario: name} names a file {@code <name>.scenario} in the same folder, which is run with each seed instead.
- * {@code history: kind} has histories of that kind run. {@code survives: reason} says why no checker can find the
- * mistake; then none may find it.
+ * {@code history: kind} has histories of that kind run. {@code nodes: number} fixes the size of the cluster. {@code
+ * survives: reason} says why no checker can find the mistake; then none may find it.
  *
  * @param name name of the file, without its ending
  * @param mistake the mistake, in one sentence
@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param scenario path of the scenario that shows it, from the root of the project; empty if the profile does
  * @param survival why no checker finds it; empty if one must
  * @param history kind of the histories that show it; empty if runs of the protocol do
+ * @param nodes the number of nodes; empty for that of the command
  * @param source path of the source file, from the root of the project
  * @param hunks the replacements
  */
@@ -47,6 +48,7 @@ public record Mutant(
         String scenario,
         String survival,
         String history,
+        String nodes,
         String source,
         List<Hunk> hunks) {
 
@@ -60,6 +62,7 @@ public record Mutant(
     private static final String SCENARIO = "\nscenario: ";
     private static final String SURVIVES = "\nsurvives: ";
     private static final String HISTORY = "\nhistory: ";
+    private static final String NODES = "\nnodes: ";
     private static final String SOURCE = "source: ";
     private static final String ORIGINAL = "--- original\n";
     private static final String REPLACEMENT = "--- replacement\n";
@@ -110,6 +113,7 @@ public record Mutant(
                 scenario.isEmpty() ? "" : DIRECTORY + "/" + scenario + ".scenario",
                 lineOf(head, SURVIVES),
                 lineOf(head, HISTORY),
+                lineOf(head, NODES),
                 path,
                 List.copyOf(hunks));
     }

@@ -115,7 +115,7 @@ final class MutantRun {
 
     private void write(final List<String> violations) {
         final Set<String> labels = new LinkedHashSet<>();
-        violations.forEach(violation -> labels.add(violation.substring(0, violation.indexOf(':'))));
+        violations.forEach(violation -> labels.add(labelOf(violation)));
         final String evidence = violations.isEmpty() ? "" : violations.get(0).replaceAll("\\s+", " ");
         System.out.println(RESULT + "\t" + seedsRun + "\t" + String.join(",", labels) + "\t" + evidence);
         System.out.flush();
@@ -131,5 +131,11 @@ final class MutantRun {
             Thread.currentThread().interrupt();
         }
         Runtime.getRuntime().halt(1);
+    }
+
+    /** A history reports the violations of the ring's checkers as its own failure. */
+    private static String labelOf(final String violation) {
+        final String own = violation.replaceFirst("^Failure: (?=[A-Z]\\d)", "");
+        return own.substring(0, own.indexOf(':'));
     }
 }

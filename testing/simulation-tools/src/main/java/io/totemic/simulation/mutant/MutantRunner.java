@@ -69,7 +69,7 @@ public final class MutantRunner {
                 "-cp",
                 directory + File.pathSeparator + CLASS_PATH,
                 MutantRun.class.getName(),
-                Integer.toString(nodes),
+                mutant.nodes().isEmpty() ? Integer.toString(nodes) : mutant.nodes(),
                 Long.toString(from),
                 Integer.toString(seeds),
                 mutant.profile(),
