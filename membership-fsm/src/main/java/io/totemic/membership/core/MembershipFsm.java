@@ -317,4 +317,8 @@ public final class MembershipFsm {
                 join.capabilities(),
                 join.nodelist());
     }
+
+    ProcessSets sets() {
+        return formation.sets();
+    }
 }
