@@ -115,7 +115,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                                 .value()),
                         settings.replication(),
                         MapCodecs.RESULTS,
-                        settings.patience()),
+                        settings.patience(),
+                        settings.usage()),
                 ReplicaDispatcher.PROPS,
                 this::onObserved);
         reads = new SharedReads<>(timers, settings.patience(), replica, context.getSelf());
@@ -170,6 +171,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Read<K, V> read) {
             reads.add(read.replyTo()::tell);
         } else if (message instanceof ReadAnswered<K, V> answered) {
+            offerForReads(answered);
             reads.onAnswer(answered.lastAsked(), answered.answer(), role, codec);
         } else if (message instanceof ReadAgain<K, V>) {
             reads.ask();
@@ -207,6 +209,15 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             handOver();
         }
         return this;
+    }
+
+    private void offerForReads(final ReadAnswered<K, V> answered) {
+        if (ended.isEmpty()
+                && answered.answer() instanceof Done<MapState> done
+                && answered.isLatest().getAsBoolean()) {
+            final Snapshot<K, V> map = new Snapshot<>(done.result(), done.place(), Role.SERVING, codec);
+            handles.forEach(handle -> handle.serveReadsFrom(map, answered.isLatest()));
+        }
     }
 
     private void onCall(final CallWrite<K, V> call) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,11 +30,16 @@ final class MapCalls<K, V> {
     static final String STOPPED = "the map has stopped";
     static final String CLOSED = "the map is closed";
 
+    private record Leased<K, V>(Snapshot<K, V> map, BooleanSupplier isLatest) {}
+
     private final ActorRef<ReplicatedMap.Command<K, V>> actor;
     private final PendingCalls pending = new PendingCalls();
     private final Runnable onClose;
     private final List<EntryListener<K, V>> listeners = new CopyOnWriteArrayList<>();
     private volatile MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
+
+    /** The answer to the last leased read; null if the map has changed since. */
+    private volatile Leased<K, V> leased;
 
     /** Null while only the actor knows it. */
     private volatile EntryCodec<K, V> codec;
@@ -49,7 +55,12 @@ final class MapCalls<K, V> {
         pending.callBackOn(callbacks, answers);
     }
 
+    void serveReadsFrom(final Snapshot<K, V> map, final BooleanSupplier isLatest) {
+        leased = new Leased<>(map, isLatest);
+    }
+
     void show(final Snapshot<K, V> now) {
+        leased = null;
         latest = latest.next(now);
         listeners.forEach(EntryListener::onChange);
     }
@@ -121,6 +132,20 @@ final class MapCalls<K, V> {
     }
 
     <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
+        final Leased<K, V> last = leased;
+        if (last == null || pending.isRefusing() || !last.isLatest.getAsBoolean()) {
+            return askActor(result);
+        }
+        final Reply<T> reply = new Reply<>();
+        try {
+            reply.deliver(result.apply(last.map));
+        } catch (final Throwable ofCodec) {
+            reply.fail(ofCodec);
+        }
+        return reply;
+    }
+
+    private <T> Reply<T> askActor(final Function<Snapshot<K, V>, T> result) {
         return pending.call(
                 0,
                 fallback(Reason.NOT_READY),
@@ -167,7 +192,7 @@ final class MapCalls<K, V> {
             final Reply<Entry<V>> result = new Reply<>();
             step(
                     result,
-                    read(map -> map.find(encoded.get())),
+                    askActor(map -> map.find(encoded.get())),
                     current -> replace(result, key, encoded.get(), change, current));
             return result;
         });

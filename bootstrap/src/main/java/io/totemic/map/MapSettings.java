@@ -11,6 +11,7 @@ import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.Usage;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -38,7 +39,8 @@ public final class MapSettings<K, V> {
             ReplicationSettings.of(MapCodecs.COMMANDS, MapCodecs.STATES);
 
     private enum Option {
-        DIRECT_CALLBACKS
+        DIRECT_CALLBACKS,
+        LEASED_READS
     }
 
     private final Function<TotemicNode, PayloadCodec<K>> keys;
@@ -142,10 +144,29 @@ public final class MapSettings<K, V> {
         return with(Option.DIRECT_CALLBACKS);
     }
 
+    /**
+     * A copy for a map that answers {@link ReplicatedMap#get} and {@link ReplicatedMap#read} without a message while
+     * its node has the quorum lease. It takes effect when all nodes are set so.
+     *
+     * <p>Reads remain linearizable <b>as long as the rates of the nodes' monotonic clocks differ by at most a
+     * tenth</b>. After a clock has stood still, as it may while a virtual machine is paused, a read can be stale.
+     * Writes never depend on clocks.
+     *
+     * <p>The future of a read is often complete when it is returned, so its callbacks run on the calling thread. A read
+     * may overtake a write of the same thread that has not been answered.
+     */
+    public MapSettings<K, V> withLeasedReads() {
+        return with(Option.LEASED_READS);
+    }
+
     private MapSettings<K, V> with(final Option option) {
         final Set<Option> all = EnumSet.of(option);
         all.addAll(options);
         return new MapSettings<>(keys, values, limitBytes, patience, replication, all);
+    }
+
+    Usage usage() {
+        return options.contains(Option.LEASED_READS) ? Usage.LEASED_READS : Usage.CALLS;
     }
 
     boolean hasDirectCallbacks() {

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,7 +52,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *       with keys and values as they were at the call.
  *   <li><b>{@link #get} and {@link #read}</b> are linearizable: they see every write that was answered before they were
  *       called, on whatever node. They take one or two rotations of the token, as a write does. Reads that come
- *       together on a node share one message.
+ *       together on a node share one message. See also {@link MapSettings#withLeasedReads}.
  *   <li><b>{@link #local}</b> sends nothing and does not wait, but may be out of date: usually by a rotation of the
  *       token, and by any time on a node that was cut off. {@link Snapshot#isServing} is false there once the node has
  *       noticed it.
@@ -125,7 +126,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     record Receipt<K, V>(ActorIdentity receipt) implements Command<K, V> {}
 
-    record ReadAnswered<K, V>(long lastAsked, ReplicatedStateMachine.Answer<MapState> answer)
+    record ReadAnswered<K, V>(long lastAsked, ReplicatedStateMachine.Answer<MapState> answer, BooleanSupplier isLatest)
             implements Command<K, V> {}
 
     record ReadAgain<K, V>() implements Command<K, V> {}

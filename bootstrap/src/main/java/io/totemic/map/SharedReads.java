@@ -89,7 +89,7 @@ final class SharedReads<K, V> {
             final long lastAsked = lastNumber;
             askedUpTo = lastAsked;
             inFlight++;
-            replica.read(answer -> self.tell(new ReadAnswered<>(lastAsked, answer)));
+            replica.read((answer, isLatest) -> self.tell(new ReadAnswered<>(lastAsked, answer, isLatest)));
         }
     }
 

@@ -9,7 +9,6 @@ import io.totemic.protocol.Effects;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
 import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
-import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.Gathered;
@@ -67,8 +66,6 @@ final class Admission<S, C, R> {
             execute(call.command(), call.client());
         } else if (message instanceof ReadOrdered<S, C, R> read) {
             read(read.replyTo()::tell);
-        } else if (message instanceof CallRead<S, C, R> call) {
-            read(call.client());
         }
     }
 
@@ -82,6 +79,17 @@ final class Admission<S, C, R> {
         gather();
         core.onReadOrdered(request, effects);
         effects.drainTo(ReplicaEffect::applyTo, handler);
+    }
+
+    /** Reads the state after the last entry that was applied, when clients may see it. */
+    void readHere(final Consumer<Answer<S>> client) {
+        if (isRefusing()) {
+            client.accept(refusal());
+            return;
+        }
+        final long request = core.nextRequests(1);
+        clients.addRead(request, client);
+        clients.onRead(request);
     }
 
     private void execute(final C command, final Consumer<Answer<R>> client) {
@@ -130,7 +138,7 @@ final class Admission<S, C, R> {
         effects.drainTo(ReplicaEffect::applyTo, handler);
     }
 
-    private boolean isRefusing() {
+    boolean isRefusing() {
         return !ended.isEmpty() || clients.unconfirmedBytes() > settings.waitingBytesMax();
     }
 

@@ -57,8 +57,8 @@ public final class ExactlyOnce {
             final ReplicationSettings<S, C> settings,
             final PayloadCodec<R> results,
             final Duration patience) {
-        final Repeater.Subject<S, C, R> subject =
-                new Repeater.Subject<>(node, group, machine, settings, results, Patience.checked(patience));
+        final Repeater.Subject<S, C, R> subject = new Repeater.Subject<>(
+                node, group, machine, settings, results, Patience.checked(patience), Usage.GENERAL);
         return Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, subject)));
     }

@@ -31,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -103,7 +105,8 @@ public final class Repeater<S, C, R, M> {
             StateMachine<S, C, R> machine,
             ReplicationSettings<S, C> settings,
             PayloadCodec<R> results,
-            Duration patience) {}
+            Duration patience,
+            Usage usage) {}
 
     /** What the repeater needs to be passed. */
     public sealed interface Signal<S, R> {}
@@ -177,7 +180,8 @@ public final class Repeater<S, C, R, M> {
                                 RepeatableMachine.commands(settings.commands()),
                                 RepeatableMachine.states(
                                         SerializedPayloads.tolerant(settings.states()),
-                                        SerializedPayloads.tolerant(subject.results)))),
+                                        SerializedPayloads.tolerant(subject.results))),
+                        subject.usage),
                 "replica",
                 props);
         context.watch(replica);
@@ -221,13 +225,17 @@ public final class Repeater<S, C, R, M> {
         }
     }
 
-    /** Reads at a place in the order, without repetition. The client runs on the replica. */
-    public void read(final Consumer<Answer<S>> client) {
+    /**
+     * A linearizable read, without repetition. The client runs on the replica. Beside the answer it gets what tells any
+     * thread whether that state is still the latest of all.
+     */
+    public void read(final BiConsumer<Answer<S>, BooleanSupplier> client) {
         send();
-        replica.tell(new CallRead<>(answer -> client.accept(
+        replica.tell(new CallRead<>((answer, isLatest) -> client.accept(
                 answer instanceof Done<Remembered<S, R>> done
                         ? new Done<>(done.result().state(), done.place())
-                        : refusalOf(answer))));
+                        : refusalOf(answer),
+                isLatest)));
     }
 
     /** Asks all replicas to erase their state. The replica passes on why it could not ask, or else nothing. */

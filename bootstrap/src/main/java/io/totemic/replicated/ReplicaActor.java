@@ -11,23 +11,25 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.MemberEvent;
-import io.totemic.protocol.group.SendOptions;
-import io.totemic.protocol.group.SendResult;
-import io.totemic.protocol.group.SentInOrder;
+import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Destroy;
 import io.totemic.replicated.ReplicatedStateMachine.Erased;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
+import io.totemic.replicated.ReplicatedStateMachine.Fenced;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
+import io.totemic.replicated.ReplicatedStateMachine.LeasesDue;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
 import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
+import io.totemic.replicated.ReplicatedStateMachine.NoteReceived;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
+import io.totemic.replicated.ReplicatedStateMachine.ReportDue;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.SnapshotStep;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -43,7 +45,6 @@ import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.agrona.LangUtil;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -59,14 +60,13 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /** A replica that has joined its group: passes its inputs to {@link Replica}, and applies the effects. */
 final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> implements ReplicaEffect.Handler {
 
-    /** Each report of consumed events wakes the ring loop. */
-    private static final int CONSUMED_AT_ONCE = 16;
-
     private static final Duration WRITTEN_AGAIN_AFTER = Duration.ofSeconds(2);
 
     private final TimerScheduler<Command<S, C, R>> timers;
     private final ByteGroup group;
-    private final ActorRef<SentInOrder> sendResults;
+    private final GroupLine<S, C, R> line;
+    private final LeasedReads<S, C, R> reads;
+    private final Usage usage;
     private final LifeStore lives;
     private final StartingReplica.Resources resources;
     private final StateMachine<S, C, R> machine;
@@ -89,8 +89,6 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     /** Null if this replica stores nothing. */
     private final StateLog<S> log;
 
-    private long consumedBytes;
-    private int consumedEvents;
     private boolean hasChanged;
     private boolean isMember;
 
@@ -102,20 +100,20 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     ReplicaActor(
             final ActorContext<Command<S, C, R>> context,
             final TimerScheduler<Command<S, C, R>> timers,
-            final ByteGroup group,
+            final Joined<S, C, R> joined,
             final StartingReplica.Resources resources,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
+            final Usage usage,
             final LogReplay.Loaded<S> loaded) {
         super(context);
         this.timers = timers;
-        this.group = group;
+        group = joined.group();
+        this.usage = usage;
         this.machine = machine;
         this.settings = settings;
         this.resources = resources;
-        sendResults = context.messageAdapter(
-                SentInOrder.class,
-                sent -> new Sent<>(sent.refusal() == null ? SendResult.Accepted.INSTANCE : sent.refusal()));
+        line = new GroupLine<>(context, timers, group, usage, settings.windowBytes());
         final Replicas replicas = resources.replicas();
         lives = replicas.lives();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
@@ -138,7 +136,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         settings.heldBackBytesMax(),
                         // A durable state is never given up just because some of its replicas are away.
                         settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
-                        replicas.configured().size() == 1),
+                        replicas.configured().size() == 1,
+                        usage == Usage.LEASED_READS),
                 new Replica.Past(
                         stored.number(),
                         stored.ringSeq(),
@@ -162,7 +161,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver(),
                 report);
         admission = new Admission<>(self, settings, core, clients, this);
-        needsPrimary = newLife == NewLife.WHEN_QUORATE;
+        reads = new LeasedReads<>(self, timers, group, joined.lease(), core, admission);
+        // Only primary rings respect the leases of others.
+        needsPrimary = newLife == NewLife.WHEN_QUORATE || usage == Usage.LEASED_READS;
         gate = new PrimaryGate(replicas);
         audience = new Audience<>(context);
         publish();
@@ -198,6 +199,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             audience.on(message);
             if (message instanceof ReadLocal<S, C, R> read) {
                 read.replyTo().tell(view());
+            } else if (message instanceof CallRead<S, C, R> call) {
+                reads.read(call);
+            } else if (message instanceof Fenced<S, C, R> fenced) {
+                reads.onFenced(fenced);
             }
             if (ended.isEmpty()) {
                 onInput(message);
@@ -245,6 +250,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
+        } else if (message instanceof NoteReceived<S, C, R> note) {
+            core.onNote(note.sender(), note.content(), effects);
+        } else if (message instanceof ReportDue<S, C, R>) {
+            core.onReportDue(effects);
+        } else if (message instanceof LeasesDue<S, C, R> due) {
+            reads.awaitEarlierLeases(due.round(), effects);
         } else if (message instanceof ChangeOver<S, C, R> over) {
             core.onChangeOver(over.number(), effects);
         } else if (message instanceof LifeStored<S, C, R> stored) {
@@ -330,8 +341,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 report.updateReadiness();
             }
         }
-        consumedEvents++;
-        consumedBytes += ByteGroup.windowBytesOf(event);
+        line.onConsumed(event);
     }
 
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
@@ -365,11 +375,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (stateBytes > 0) {
             core.onStateBytes(stateBytes);
         }
-        if ((consumedEvents >= CONSUMED_AT_ONCE || consumedBytes > settings.windowBytes() / CONSUMED_AT_ONCE)
-                && !local.isFull()) {
-            group.consumed(consumedBytes);
-            consumedBytes = 0;
-            consumedEvents = 0;
+        if (!local.isFull()) {
+            line.acknowledge();
         }
         if (log != null && log.isWriteDue() && ended.isEmpty()) {
             getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
@@ -414,11 +421,17 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void multicast(final ReplicaEffect.Multicast effect) {
-        // A future would be completed by a third thread.
-        group.multicastInOrder(
-                List.of(effect.message().encode()),
-                SendOptions.of(effect.message().guarantee()),
-                sendResults);
+        line.multicast(effect.message(), clients.isDurable(), capabilities);
+    }
+
+    @Override
+    public void sendNote(final ReplicaEffect.SendNote effect) {
+        line.sendNote(effect.report());
+    }
+
+    @Override
+    public void awaitEarlierLeases(final ReplicaEffect.AwaitEarlierLeases effect) {
+        getContext().getSelf().tell(new LeasesDue<>(effect.round()));
     }
 
     @Override
@@ -483,6 +496,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         hasChanged = true;
         if (ended.isEmpty()) {
             report.onStanding(effect.standing());
+            if (usage == Usage.LEASED_READS) {
+                report.checkLeasedReads(capabilities);
+            }
         }
     }
 

@@ -5,6 +5,8 @@
 package io.totemic.replicated;
 
 import io.totemic.Replicas;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -165,5 +167,12 @@ final class ReplicaReport {
 
     void onReplayFailed(final Throwable failure) {
         REPLICA.warn("{}: a command that it had missed fails here, so it asks for a snapshot", group, failure);
+    }
+
+    /** The replica is set to leased reads. */
+    void checkLeasedReads(final Capabilities ofRing) {
+        if (core.standing() == Standing.SERVING && !(core.allowsLeasedReads() && ofRing.has(Capability.PULSES))) {
+            REPLICA.warn("{}: reads are ordered until all nodes are set to leased reads, and support them", group);
+        }
     }
 }

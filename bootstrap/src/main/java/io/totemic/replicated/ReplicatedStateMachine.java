@@ -10,14 +10,21 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.WholeSteps;
 import io.totemic.payload.SerializedPayloads;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.replicated.core.Round;
 import io.totemic.storage.RecordFiles;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -115,9 +122,23 @@ public final class ReplicatedStateMachine {
 
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
 
-    record CallRead<S, C, R>(Consumer<Answer<S>> client) implements Command<S, C, R> {}
+    /** Beside the answer, the client gets what tells any thread whether that state is still the latest of all. */
+    record CallRead<S, C, R>(BiConsumer<Answer<S>, BooleanSupplier> client) implements Command<S, C, R> {
 
-    record Joined<S, C, R>(ByteGroup group) implements Command<S, C, R> {}
+        void answerOnce(final Answer<S> answer) {
+            client.accept(answer, () -> false);
+        }
+    }
+
+    record Fenced<S, C, R>(CallRead<S, C, R> call, Optional<ReadFence> fence) implements Command<S, C, R> {}
+
+    record LeasesDue<S, C, R>(Round round) implements Command<S, C, R> {}
+
+    record NoteReceived<S, C, R>(NodeId sender, byte[] content) implements Command<S, C, R> {}
+
+    record ReportDue<S, C, R>() implements Command<S, C, R> {}
+
+    record Joined<S, C, R>(ByteGroup group, QuorumLease lease) implements Command<S, C, R> {}
 
     record EventReceived<S, C, R>(MemberEvent event) implements Command<S, C, R> {}
 
@@ -257,6 +278,15 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
+        return create(node, group, machine, settings, Usage.GENERAL);
+    }
+
+    static <S, C, R> Behavior<Command<S, C, R>> create(
+            final TotemicNode node,
+            final String group,
+            final StateMachine<S, C, R> machine,
+            final ReplicationSettings<S, C> settings,
+            final Usage usage) {
         return WholeSteps.only(Behaviors.setup(
                 context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> new StartingReplica<>(
                                 context,
@@ -264,7 +294,8 @@ public final class ReplicatedStateMachine {
                                 node,
                                 group,
                                 machine,
-                                settings.with(settings.commands(), SerializedPayloads.tolerant(settings.states())))
+                                settings.with(settings.commands(), SerializedPayloads.tolerant(settings.states())),
+                                usage)
                         .start())));
     }
 }

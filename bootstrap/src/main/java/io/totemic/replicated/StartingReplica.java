@@ -20,6 +20,7 @@ import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.NotJoined;
+import io.totemic.replicated.ReplicatedStateMachine.NoteReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Observe;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
@@ -87,6 +88,7 @@ final class StartingReplica<S, C, R> {
     private final String group;
     private final StateMachine<S, C, R> machine;
     private final ReplicationSettings<S, C> settings;
+    private final Usage usage;
     private final Resources resources;
     private LogReplay.Loaded<S> loaded;
     private String refusal;
@@ -97,7 +99,9 @@ final class StartingReplica<S, C, R> {
             final TotemicNode node,
             final String group,
             final StateMachine<S, C, R> machine,
-            final ReplicationSettings<S, C> settings) {
+            final ReplicationSettings<S, C> settings,
+            final Usage usage) {
+        this.usage = usage;
         this.context = context;
         this.early = early;
         this.node = node;
@@ -158,8 +162,12 @@ final class StartingReplica<S, C, R> {
     private void join() {
         context.pipeToSelf(
                 node.joinBytes(
-                        group, context.messageAdapter(MemberEvent.class, EventReceived::new), settings.windowBytes()),
-                (joined, failure) -> failure == null ? new Joined<>(joined) : new NotJoined<>(failure));
+                                group,
+                                context.messageAdapter(MemberEvent.class, EventReceived::new),
+                                settings.windowBytes())
+                        .thenCompose(
+                                joined -> node.quorum().lease().thenApply(lease -> new Joined<S, C, R>(joined, lease))),
+                (joined, failure) -> failure == null ? joined : new NotJoined<>(failure));
     }
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
@@ -168,7 +176,7 @@ final class StartingReplica<S, C, R> {
                     .subscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status())));
             return Behaviors.withTimers(timers -> early.unstashAll(
-                    new ReplicaActor<>(context, timers, joined.group(), resources, machine, settings, loaded)));
+                    new ReplicaActor<>(context, timers, joined, resources, machine, settings, usage, loaded)));
         }
         if (message instanceof FileRead<S, C, R> read) {
             return read.turn().equals(resources.turn()) ? onFileRead(read) : Behaviors.same();
@@ -185,6 +193,7 @@ final class StartingReplica<S, C, R> {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>
                 || message instanceof Sent<S, C, R>
+                || message instanceof NoteReceived<S, C, R>
                 || message instanceof QuorumChanged<S, C, R>) {
             // Begun before a supervisor restarted this actor.
             return Behaviors.same();
@@ -197,7 +206,7 @@ final class StartingReplica<S, C, R> {
         } else if (message instanceof CallExecute<S, C, R> call && isRefusing()) {
             call.client().accept(refusal());
         } else if (message instanceof CallRead<S, C, R> call && isRefusing()) {
-            call.client().accept(refusal());
+            call.answerOnce(refusal());
         } else {
             early.stash(message);
         }

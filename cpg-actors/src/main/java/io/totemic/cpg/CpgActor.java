@@ -53,6 +53,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     private final RingTime time;
     private final ClosedGroups core;
+    private final Shortcuts shortcuts;
     private final Effects<CpgEffect> effects = new Effects<>();
     private final TreeMap<GroupMember, Client> clients = new TreeMap<>();
     private final Map<Long, CompletableFuture<SendResult>> tickets = new HashMap<>();
@@ -88,6 +89,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             final Executor callbacks) {
         super(context);
         this.core = core;
+        shortcuts = new Shortcuts(core, context.getSelf().narrow());
         this.time = time;
         completions = new Completions(callbacks);
     }
@@ -103,6 +105,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                 .onMessage(Cpg.Consumed.class, m -> {
                     core.onConsumed(m.member(), m.bytes(), time.nowNs(), effects);
                     return applied();
+                })
+                .onMessage(Cpg.Shortcut.class, m -> {
+                    shortcuts.on(m);
+                    return this;
                 })
                 .onMessage(Cpg.AwaitCapacity.class, m -> {
                     final long ticket = nextTicket++;
@@ -326,6 +332,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     @Override
     public void completeLeave(final CpgEffect.CompleteLeave effect) {
         final Client client = clients.remove(effect.member());
+        shortcuts.onLeft(effect.member());
         client.watchers().forEach(Runnable::run);
         if (client.owner() != null
                 && clients.values().stream().noneMatch(other -> client.owner().equals(other.owner()))) {

@@ -13,9 +13,11 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -24,16 +26,18 @@ import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
+import io.totemic.protocol.message.GroupNote;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
+import io.totemic.totem.TrackerCommand;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
-import io.totemic.totem.core.TokenHint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -84,6 +88,12 @@ class CpgActorTest {
                 Cpg.Join.of("g", listener.getRef(), 0, new CompletableFuture<>()),
                 new Cpg.SendsWaiting(line),
                 new Cpg.MemberFailed(new GroupMember(OTHER, 9)),
+                new Cpg.WireShortcuts(TestInbox.<TrackerCommand>create().getRef(), (node, note) -> {}),
+                new Cpg.SendNote(member, new byte[1]),
+                new Cpg.NoteReceived(new GroupNote(OTHER, RING, 1, new byte[1])),
+                new Cpg.ListenToNotes(member, (node, content) -> {}),
+                new Cpg.Fence(member, fence -> {}),
+                new Cpg.FencePassed(new Cpg.Fence(member, fence -> {}), Optional.empty()),
                 new Cpg.Consumed(member, 1),
                 new Cpg.AwaitCapacity(member, new CompletableFuture<>()),
                 new Cpg.GetGroups(new CompletableFuture<>()),
@@ -101,9 +111,11 @@ class CpgActorTest {
                 new ServiceEvent.CreditReturned(1)));
         assertThat(messages.stream().map(Object::getClass).toList())
                 .as("an example of each message")
-                .containsExactlyInAnyOrderElementsOf(Stream.of(Cpg.Command.class, ServiceEvent.class)
-                        .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
-                        .toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(Cpg.Command.class, ServiceEvent.class, Cpg.Shortcut.class)
+                                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                                .filter(Class::isRecord)
+                                .toList());
 
         for (final ProtocolMessage message : messages) {
             actor.run(message);
@@ -111,6 +123,41 @@ class CpgActorTest {
         }
         actor.run(new Stranger());
         assertThat(actor.returnedBehavior()).as("not its message").isEqualTo(Behaviors.unhandled());
+    }
+
+    @Test
+    void shouldPassNotesOfTheSameGroupAndRingOnly() {
+        wire();
+        final List<Byte> notes = new ArrayList<>();
+        actor.run(new Cpg.ListenToNotes(joined(), (node, content) -> notes.add(content[0])));
+        deliver(OTHER, CpgMessage.join(1, "g"));
+        deliver(OTHER, CpgMessage.join(2, "other"));
+
+        for (byte member = 1; member <= 3; member++) {
+            actor.run(new Cpg.NoteReceived(new GroupNote(OTHER, RING, member, new byte[] {member})));
+        }
+        actor.run(new Cpg.NoteReceived(new GroupNote(OTHER, new RingId(OTHER, 400), 1, new byte[] {4})));
+
+        assertThat(notes).containsExactly((byte) 1);
+    }
+
+    @Test
+    void shouldRefuseAFenceWhileEventsWaitForTheMember() {
+        wire();
+        final GroupMember member = new GroupMember(SELF, 1);
+        actor.run(Cpg.Join.of("g", listener.getRef(), 1, new CompletableFuture<>()));
+        deliver(SELF, submitted());
+        deliver(OTHER, CpgMessage.join(1, "g"));
+        final List<Boolean> passed = new ArrayList<>();
+        final Cpg.FencePassed fence = new Cpg.FencePassed(
+                new Cpg.Fence(member, result -> passed.add(result.isPresent())),
+                Optional.of(new ReadFence(RING, 0, () -> 0)));
+
+        actor.run(fence);
+        actor.run(new Cpg.Consumed(member, 1_000));
+        actor.run(fence);
+
+        assertThat(passed).containsExactly(false, true);
     }
 
     /** A join is ordered: it takes effect when it is delivered, and the member's first event is its own joining. */

@@ -7,12 +7,15 @@ package io.totemic.totem;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Messages that the sync barrier accepts. */
@@ -29,6 +32,9 @@ public sealed interface BarrierCommand extends ProtocolMessage {
 
     /** From the tracker: a configuration, in one sequence with the frames. */
     record DeliverConfiguration(Configuration configuration) implements BarrierCommand {}
+
+    /** From the tracker, after the frames that the fence covers; see {@link TrackerCommand.Fence}. */
+    record PassFence(ReadFence fence, Consumer<Optional<ReadFence>> client) implements BarrierCommand {}
 
     /** From the tracker: the node has entered GATHER. */
     record SuspendPassed() implements BarrierCommand {}

@@ -35,6 +35,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     private final TotemFrames frames;
     private final RingProbe probe;
     private final RetransmitTracker core;
+    private final ReadFences fences;
     private final Effects<TrackerEffect> effects = new Effects<>();
     private ActorRef<MembershipActor.Command> membership;
     private ActorRef<HolderCommand> holder;
@@ -58,6 +59,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
         this.frames = frames;
         this.probe = probe;
         core = new RetransmitTracker(settings);
+        fences = new ReadFences(core);
     }
 
     @Override
@@ -70,6 +72,10 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                 })
                 .onMessage(TrackerCommand.Originated.class, m -> {
                     core.onOriginated(m.ringId(), m.frames(), effects);
+                    return applied();
+                })
+                .onMessage(TrackerCommand.Fence.class, m -> {
+                    fences.add(m.client());
                     return applied();
                 })
                 .onMessage(RingControl.Suspend.class, m -> {
@@ -130,6 +136,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     private Behavior<ProtocolMessage> applied() {
         probe.queued(core.queuedFrames(), RetransmitTracker.QUEUE_CAPACITY);
         effects.drainTo(TrackerEffect::applyTo, this);
+        fences.passOn(barrier);
         return this;
     }
 
@@ -177,6 +184,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
 
     @Override
     public void noteStored(final TrackerEffect.NoteStored effect) {
+        fences.onSafeFrame();
         probe.held(effect.frame());
     }
 

@@ -12,6 +12,7 @@ import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import io.totemic.totem.core.SyncBarrier;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -64,6 +65,10 @@ public final class SyncBarrierActor extends AbstractBehavior<BarrierCommand> imp
                 .onMessage(BarrierCommand.DeliverFrames.class, m -> {
                     core.onFrames(m.frames(), effects);
                     return applied();
+                })
+                .onMessage(BarrierCommand.PassFence.class, m -> {
+                    m.client().accept(core.hasPassedAll() ? Optional.of(m.fence()) : Optional.empty());
+                    return this;
                 })
                 .onMessage(BarrierCommand.DeliverConfiguration.class, m -> {
                     core.onConfiguration(m.configuration(), effects);

@@ -6,11 +6,14 @@ package io.totemic.totem;
 
 import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.ProtocolMessage;
+import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.TotemSettings;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Messages that the retransmit tracker accepts besides {@code RingControl}. */
@@ -37,6 +40,12 @@ public sealed interface TrackerCommand extends ProtocolMessage {
 
     /** The configuration was reloaded. */
     record SettingsChanged(TotemSettings settings) implements TrackerCommand {}
+
+    /**
+     * Call the client on the ring loop when all that was received so far has been sent to the services; with nothing if
+     * the ring ends first, or if the barrier holds something back.
+     */
+    record Fence(Consumer<Optional<ReadFence>> client) implements TrackerCommand {}
 
     /** Answer with the counters. */
     record GetStatus(ActorRef<TrackerStatus> replyTo) implements TrackerCommand {}

@@ -16,6 +16,7 @@ import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
@@ -112,6 +113,7 @@ class TotemActorsTest {
                         new TrackerCommand.Wire(membership.getRef(), holder.getRef(), barrier.getRef()),
                         new RingControl.Suspend(),
                         new TrackerCommand.SealPassed(RING),
+                        new TrackerCommand.Fence(fence -> {}),
                         new RingControl.Recover(PLAN),
                         new RingControl.StartToken(RING),
                         new RingControl.Install(PLAN),
@@ -181,6 +183,7 @@ class TotemActorsTest {
                                 holder.getRef(),
                                 Map.of(ServiceId.VOTEQUORUM, votequorum.getRef(), ServiceId.CPG, cpg.getRef())),
                         new BarrierCommand.SuspendPassed(),
+                        new BarrierCommand.PassFence(new ReadFence(RING, 0, () -> 0), fence -> {}),
                         new BarrierCommand.DeliverConfiguration(new RegularConfiguration(RING, ALONE, ALONE)),
                         new BarrierCommand.ChangeConsensus(600_000_000L, told.getRef()),
                         new BarrierCommand.Contribute(RING, ServiceId.CPG, new byte[0]),

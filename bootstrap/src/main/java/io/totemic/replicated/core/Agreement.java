@@ -47,6 +47,7 @@ final class Agreement {
     private final TreeMap<GroupMember, Report> received = new TreeMap<>();
     private NewLife newLife;
     private boolean isAskedToBegin;
+    private boolean hasLeasedReads = true;
 
     // Once all have reported.
     private Reports reports;
@@ -90,6 +91,7 @@ final class Agreement {
                         canStore ? tell.provenance() : Provenance.MEMORY,
                         tell.counting(),
                         tell.bases()));
+        hasLeasedReads &= tell.hasLeasedReads();
         if (canWitness && tell.newLife().compareTo(newLife) < 0) {
             newLife = tell.newLife();
         }
@@ -176,6 +178,11 @@ final class Agreement {
     /** An operator has told the members to continue with the state that they have. */
     void onAskedToBegin() {
         isAskedToBegin = true;
+    }
+
+    /** Whether all members respect the leases of absent ones. */
+    boolean hasLeasedReads() {
+        return hasLeasedReads;
     }
 
     boolean isComplete() {

@@ -118,9 +118,9 @@ final class Durability {
         stored.merge(node, index, Math::max);
     }
 
-    /** Confirms what a majority has stored. */
-    void confirm(final Effects<ReplicaEffect> out) {
-        final long index = begun == null ? 0 : indexOfMajority();
+    /** Confirms what a majority has stored, as far as it was applied here. */
+    void confirm(final long appliedIndex, final Effects<ReplicaEffect> out) {
+        final long index = begun == null ? 0 : Math.min(appliedIndex, indexOfMajority());
         if (index == 0) {
             return;
         }

@@ -8,6 +8,7 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
@@ -121,6 +122,11 @@ public final class Replica {
     /** Whether the round waits because the state names a cluster, and the ring is not known to be a part of that. */
     public boolean isAwaitingIdentity() {
         return rounds.isAwaitingIdentity();
+    }
+
+    /** Whether the replica serves, and all members are set to leased reads. */
+    public boolean allowsLeasedReads() {
+        return standing == Standing.SERVING && rounds.agreement().hasLeasedReads();
     }
 
     // Requests of operators.
@@ -296,6 +302,26 @@ public final class Replica {
             rounds.onMessage(sender, message, delivered.position(), out);
         }
         proceed(out);
+    }
+
+    /** A note of a member on that node has arrived. */
+    public void onNote(final NodeId node, final byte[] content, final Effects<ReplicaEffect> out) {
+        if (ReplicaMessage.decode(content) instanceof ReplicaMessage.Stored stored) {
+            rounds.onReport(node, stored, out);
+            proceed(out);
+        }
+    }
+
+    /** See {@link ReplicaEffect.SendNote}. */
+    public void onReportDue(final Effects<ReplicaEffect> out) {
+        outbox.repeatReport();
+        send(out);
+    }
+
+    /** See {@link ReplicaEffect.AwaitEarlierLeases}. */
+    public void onEarlierLeasesOver(final Round round, final Effects<ReplicaEffect> out) {
+        rounds.tell(round);
+        send(out);
     }
 
     // Results of effects on the state.

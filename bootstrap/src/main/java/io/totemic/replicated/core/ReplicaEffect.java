@@ -9,6 +9,8 @@ import io.totemic.protocol.ClusterId;
 /** What a {@link Replica} wants done. Effects must be applied in their order. */
 public sealed interface ReplicaEffect
         permits StateEffect,
+                ReplicaEffect.SendNote,
+                ReplicaEffect.AwaitEarlierLeases,
                 ReplicaEffect.Multicast,
                 ReplicaEffect.Refuse,
                 ReplicaEffect.BeginLife,
@@ -90,6 +92,22 @@ public sealed interface ReplicaEffect
         }
     }
 
+    /** Call {@link Replica#onEarlierLeasesOver} when no node outside the ring can have a lease any more. */
+    record AwaitEarlierLeases(Round round) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.awaitEarlierLeases(this);
+        }
+    }
+
+    /** Send this report without the token. It may be lost, so call {@link Replica#onReportDue} soon. */
+    record SendNote(ReplicaMessage.Stored report) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendNote(this);
+        }
+    }
+
     /** Why a request was not executed. */
     enum Refusal {
         /** Not executed, and will not be: too many bytes are already waiting. */
@@ -117,6 +135,10 @@ public sealed interface ReplicaEffect
         void beginLife(BeginLife effect);
 
         void storeLife(StoreLife effect);
+
+        void awaitEarlierLeases(AwaitEarlierLeases effect);
+
+        void sendNote(SendNote effect);
 
         void depart(Depart effect);
 

@@ -42,6 +42,7 @@ public sealed interface ReplicaMessage {
      * @param provenance where the state comes from; only builds that know durable states send it
      * @param counting only builds that know the identity of a cluster send it
      * @param bases the versions from which the sender could replay entries; empty if it needs a snapshot
+     * @param hasLeasedReads the setting of the sender
      */
     record Tell(
             Round round,
@@ -50,7 +51,8 @@ public sealed interface ReplicaMessage {
             NewLife newLife,
             Provenance provenance,
             Counting counting,
-            List<Version> bases)
+            List<Version> bases,
+            boolean hasLeasedReads)
             implements ReplicaMessage {}
 
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
@@ -120,13 +122,13 @@ public sealed interface ReplicaMessage {
                     + 2
                     + Provenance.BYTES
                     + tell.counting.sizeBytes()
-                    + 1
+                    + 2
                     + tell.bases.size() * Version.BYTES);
             putRound(buffer.put((byte) 3), tell.round);
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
             tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
             tell.bases.forEach(base -> base.encode(buffer));
-            return buffer.array();
+            return buffer.put((byte) (tell.hasLeasedReads ? 1 : 0)).array();
         }
         if (this instanceof Stored stored) {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
@@ -190,7 +192,8 @@ public sealed interface ReplicaMessage {
                             buffer.hasRemaining() ? NewLife.of(buffer.get()) : NewLife.WHEN_TOLD,
                             buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY,
                             buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE,
-                            bases(buffer));
+                            bases(buffer),
+                            buffer.hasRemaining() && buffer.get() != 0);
                 case 4, 11 ->
                     new Chunk(getRound(buffer), bytes[0] == 11, buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();

@@ -15,9 +15,27 @@ import java.util.Objects;
  * @param heldBackBytesMax maximum bytes of commands that wait for a state; beyond it the replica requests a newer state
  * @param newLife what to do if an absent replica may have the most recent state
  * @param isAlone whether the cluster has only one node, which needs no quorum provider
+ * @param hasLeasedReads whether the replica reports in a round only when the leases of earlier rings have ended
  */
 public record ReplicaSettings(
-        int replicas, int chunkBytes, int waitingBytesMax, int heldBackBytesMax, NewLife newLife, boolean isAlone) {
+        int replicas,
+        int chunkBytes,
+        int waitingBytesMax,
+        int heldBackBytesMax,
+        NewLife newLife,
+        boolean isAlone,
+        boolean hasLeasedReads) {
+
+    /** Without leased reads. */
+    public ReplicaSettings(
+            final int replicas,
+            final int chunkBytes,
+            final int waitingBytesMax,
+            final int heldBackBytesMax,
+            final NewLife newLife,
+            final boolean isAlone) {
+        this(replicas, chunkBytes, waitingBytesMax, heldBackBytesMax, newLife, isAlone, false);
+    }
 
     public ReplicaSettings {
         require(replicas >= 0, "replicas", replicas, 0);

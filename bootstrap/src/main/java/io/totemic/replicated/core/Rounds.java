@@ -8,6 +8,7 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -231,9 +232,10 @@ final class Rounds {
             final Effects<ReplicaEffect> out) {
         if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
-        } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
-            durability.onStored(sender.node(), stored.index());
-            confirm(out);
+            // Reports may have overtaken these entries.
+            durability.confirm(version.index(), out);
+        } else if (message instanceof ReplicaMessage.Stored stored) {
+            onReport(sender.node(), stored, out);
         } else if (message instanceof ReplicaMessage.Open open) {
             onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
         } else if (message instanceof ReplicaMessage.Tell tell) {
@@ -298,6 +300,18 @@ final class Rounds {
             // Without this report, no member continues.
             return;
         }
+        if (settings.hasLeasedReads()) {
+            out.add(new ReplicaEffect.AwaitEarlierLeases(round));
+        } else {
+            tell(round);
+        }
+    }
+
+    /** Reports the state, unless that round is over. */
+    void tell(final Round round) {
+        if (!isCurrent(round)) {
+            return;
+        }
         final boolean isWitnessed = version.isKnown() && custody.isWitnessed();
         outbox.add(new ReplicaMessage.Tell(
                 round,
@@ -305,8 +319,9 @@ final class Rounds {
                 isWitnessed,
                 settings.newLife(),
                 durability.provenance(storedLife != 0),
-                custody.counting(roster, settings.replicas()),
-                ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of()));
+                custody.counting(agreement.roster(), settings.replicas()),
+                ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
+                settings.hasLeasedReads()));
     }
 
     /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
@@ -337,7 +352,7 @@ final class Rounds {
     }
 
     private void confirm(final Effects<ReplicaEffect> out) {
-        durability.confirm(out);
+        durability.confirm(version.index(), out);
         // In memory, all members have the messages of a round that is decided in a regular configuration.
         final boolean isKnownToEnough = durability.isDurable() ? durability.isReady() : !ring.isTransitional();
         if (isServed() && isKnownToEnough && custody.completeChange()) {
@@ -476,9 +491,18 @@ final class Rounds {
 
     void onStored(final Version stored, final Effects<ReplicaEffect> out) {
         if (durability.onStoredHere(stored)) {
-            outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
+            // Only in the regular configuration does an index stand for the same entry everywhere.
+            final boolean isDirect = ring.has(Capability.GROUP_NOTES) && !ring.isTransitional();
+            outbox.report(new ReplicaMessage.Stored(agreement.round(), stored.index()), isDirect, out);
         }
         confirm(out);
+    }
+
+    void onReport(final NodeId node, final ReplicaMessage.Stored stored, final Effects<ReplicaEffect> out) {
+        if (isCurrent(stored.round())) {
+            durability.onStored(node, stored.index());
+            confirm(out);
+        }
     }
 
     void onLifeStored(final long life) {

@@ -267,6 +267,16 @@ final class HandMadeGroup {
         }
 
         @Override
+        public void awaitEarlierLeases(final ReplicaEffect.AwaitEarlierLeases effect) {
+            throw new AssertionError("no setting asks for " + effect);
+        }
+
+        @Override
+        public void sendNote(final ReplicaEffect.SendNote effect) {
+            throw new AssertionError("no setting asks for " + effect);
+        }
+
+        @Override
         public void depart(final ReplicaEffect.Depart effect) {
             hasDeparted = true;
         }

@@ -11,6 +11,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
+import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
@@ -22,7 +23,6 @@ import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
-import io.totemic.totem.core.TokenHint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -523,6 +523,24 @@ public final class ClosedGroups {
     }
 
     // Queries.
+
+    /** The last configuration that members were told of; null before the first. */
+    public GroupConfiguration configuration() {
+        return configuration;
+    }
+
+    /** Whether the member is on this node, and has been handed all events of its group. */
+    public boolean isUpToDate(final GroupMember member) {
+        final LocalMember local = locals.find(member);
+        return local != null && !local.subscription.isClosed() && local.subscription.backlogBytes() == 0;
+    }
+
+    /** The members on this node of the group of that member. */
+    public List<GroupMember> receiversOf(final NodeId node, final int number) {
+        return routes.of(node, number).receivers().stream()
+                .map(local -> local.member)
+                .toList();
+    }
 
     /** All groups by name, each with its members in ascending order. */
     public SortedMap<String, List<GroupMember>> groups() {

@@ -6,11 +6,11 @@ package io.totemic.cpg.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceId;
-import io.totemic.totem.core.TokenHint;
 import java.util.Collection;
 
 /** Submits the messages of this node's members within its credit, large ones in chunks, and says when there is room. */

@@ -35,6 +35,9 @@ final class BlackoutScenario extends Scenario {
     @Mixin
     private RingOptions options;
 
+    @Option(names = "--leased-reads", description = "Read under the lease all the time, and check each read.")
+    private boolean hasLeasedReads;
+
     @Option(
             names = "--rounds",
             defaultValue = "50",
@@ -73,7 +76,7 @@ final class BlackoutScenario extends Scenario {
 
     private void blackouts(final Ring ring, final List<LoopDisk> disks) throws IOException, InterruptedException {
         final SplittableRandom random = new SplittableRandom(1);
-        final MapWriters writers = new MapWriters(ring, true);
+        final MapWriters writers = new MapWriters(ring, true, hasLeasedReads);
         ring.nodes().forEach(writers::start);
         int counted = 0;
         // On a busy host this process may be interrupted between two signals. Such a round is checked, and repeated.
@@ -101,6 +104,7 @@ final class BlackoutScenario extends Scenario {
             writers.start(late);
         }
         writers.claimNothingLost(report(), "in the end");
+        writers.claimFreshReads(report());
         report().claim(
                         counted == rounds,
                         "%d times all were killed within 10 ms, and each disk lost a file that was not synced",

@@ -4,9 +4,12 @@
  */
 package io.totemic.systemtests;
 
+import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,21 +38,39 @@ final class MapFaultsScenario extends Scenario {
     @Option(names = "--durable", description = "Keep the map on disk too.")
     private boolean isDurable;
 
+    @Option(
+            names = "--leased-reads",
+            description =
+                    "Read under the lease all the time, check each read, and cut nodes off too. Needs root and ip.")
+    private boolean hasLeasedReads;
+
     @Override
     protected String title() {
         return rounds + " rounds of SIGKILL, SIGSTOP and a rolling restart, with a map "
-                + (isDurable ? "on disk" : "in memory");
+                + (isDurable ? "on disk" : "in memory") + (hasLeasedReads ? "; leased reads and partitions" : "");
     }
 
     @Override
     protected void run() throws Exception {
-        try (Ring ring = new Ring(options, NODES)) {
-            final MapWriters writers = new MapWriters(ring, isDurable);
+        if (hasLeasedReads) {
+            Namespaces.requirePossible();
+        }
+        try (Hosts hosts = hasLeasedReads ? new Namespaces("totemic-map", NODES) : Hosts.LOOPBACK;
+                Ring ring = new Ring(options, hosts, NODES, options.configuration(hosts, NODES, List.of()))) {
+            final MapWriters writers = new MapWriters(ring, isDurable, hasLeasedReads);
             ring.nodes().forEach(writers::start);
             writers.awaitAnswers();
             for (int round = 0; round < rounds; round++) {
-                round(ring, writers, 1 + round % NODES);
+                final int victim = 1 + round % NODES;
+                if (hosts instanceof Namespaces network) {
+                    network.cutOff(List.of(victim));
+                    Thread.sleep(STOPPED_MS);
+                    network.heal();
+                    writers.claimNothingLost(report(), "node " + victim + " was cut off");
+                }
+                round(ring, writers, victim);
             }
+            writers.claimFreshReads(report());
             // No node is left that they could hand over to.
             for (final int node : ring.nodes()) {
                 ring.kill(node);

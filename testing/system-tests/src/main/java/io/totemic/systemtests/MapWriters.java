@@ -26,13 +26,22 @@ final class MapWriters {
     private final Map<String, Long> answered = new HashMap<>();
     private final Set<String> harmed = new TreeSet<>();
 
-    MapWriters(final Ring ring, final boolean isDurable) {
+    private final boolean hasLeasedReads;
+    private long reads;
+    private long readsAtOnce;
+    private long staleReads;
+
+    MapWriters(final Ring ring, final boolean isDurable, final boolean hasLeasedReads) {
+        this.hasLeasedReads = hasLeasedReads;
         this.ring = ring;
         this.isDurable = isDurable;
     }
 
     void start(final int node) {
-        ring.startChild("map-member", node, List.of("--durable", String.valueOf(isDurable)));
+        ring.startChild(
+                "map-member",
+                node,
+                List.of("--durable", String.valueOf(isDurable), "--leased-reads", String.valueOf(hasLeasedReads)));
     }
 
     /** Waits until each running process has had another answer. */
@@ -55,6 +64,11 @@ final class MapWriters {
                 answered.merge(line.text(0), line.number(1), Math::max);
             } else if (line.word().equals("UNMET")) {
                 harmed.add(line.text(0));
+            } else if (line.word().equals("READS")) {
+                reads += line.number(0);
+                readsAtOnce += line.number(1);
+            } else if (line.word().equals("STALE")) {
+                staleReads++;
             }
         }
     }
@@ -78,5 +92,18 @@ final class MapWriters {
                 after,
                 answered.values().stream().mapToLong(Long::longValue).sum(),
                 harmed.size());
+    }
+
+    /** Claims that no read was stale, and that the lease was used. */
+    void claimFreshReads(final Report report) {
+        if (hasLeasedReads) {
+            ring.lives().forEach(this::collect);
+            report.claim(
+                    staleReads == 0 && readsAtOnce > 0,
+                    "%d reads, %d of them answered at once, %d stale",
+                    reads,
+                    readsAtOnce,
+                    staleReads);
+        }
     }
 }

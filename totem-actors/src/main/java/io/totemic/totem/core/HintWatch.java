@@ -4,6 +4,8 @@
  */
 package io.totemic.totem.core;
 
+import io.totemic.protocol.TokenHint;
+
 /** Decides by the {@link TokenHint}s of the last sender whether it keeps a token on which it has nothing to send. */
 final class HintWatch {
     /** After so many rotations without progress, all members have delivered everything. */

@@ -5,6 +5,7 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.TokenHint;
 import java.util.Arrays;
 
 /**

@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
@@ -234,6 +235,21 @@ public final class RetransmitTracker {
         mode = Mode.OPERATING;
         tokenDelays.onRing(plan.ringId(), plan.members());
         deliverInOrder(out);
+    }
+
+    /** The ring whose frames are delivered; null while a ring forms. */
+    public RingId operatingRing() {
+        return mode == Mode.OPERATING ? installed.ringId : null;
+    }
+
+    /** The highest seq that was stored for that ring. */
+    public int highestSeq() {
+        return installed.queue.highSeq();
+    }
+
+    /** Whether all frames of that ring up to this seq were delivered. */
+    public boolean hasDelivered(final int seq) {
+        return !SequenceNumbers.isAfter(seq, installed.delivered);
     }
 
     /** Frames received more than once. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.core;
 
+import io.totemic.protocol.TokenHint;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -213,6 +213,11 @@ public final class SyncBarrier {
         }
     }
 
+    /** Whether all that the tracker has delivered was passed to the services. */
+    public boolean hasPassedAll() {
+        return isSynchronised && !isAwaitingVerdict;
+    }
+
     /** Packets that could not be read. */
     public long droppedPackets() {
         return packets.droppedPackets();

@@ -11,6 +11,7 @@ import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
+import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.TokenHoldCancel;

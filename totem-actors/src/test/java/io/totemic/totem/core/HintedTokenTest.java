@@ -6,6 +6,7 @@ package io.totemic.totem.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.TokenHint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -15,6 +15,7 @@ import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;

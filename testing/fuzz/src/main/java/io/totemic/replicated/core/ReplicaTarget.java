@@ -85,7 +85,8 @@ public final class ReplicaTarget implements FuzzTarget {
                                 Provenance.MEMORY,
                                 new Counting(
                                         ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))), 0, true),
-                                List.of(version))),
+                                List.of(version),
+                                true)),
                 row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(
                         new ReplicaMessage.Depart(),

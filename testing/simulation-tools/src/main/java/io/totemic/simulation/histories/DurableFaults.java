@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 final class DurableFaults {
 
     private static final int INTERVAL_MAX_MS = 1_000;
+    private static final long SLOW_LINK_NS = 10_000_000;
+    private static final Duration APART = Duration.ofSeconds(3);
+    private static final Duration CAUGHT_UP = Duration.ofMillis(100);
     private static final int SLOW_WRITE_MAX_MS = 1_500;
     private static final int BLACKOUT_STEP_MAX_US = 3_000;
 
@@ -49,6 +52,25 @@ final class DurableFaults {
             injectOne(some(1).get(0));
         }
         cluster.heal();
+        startAll();
+        if (cluster.seed() % 2 != 0) {
+            blackoutAfterCatchingUp();
+        }
+    }
+
+    /** Replicas that have got differently far replay a few entries, and then read them from their files. */
+    private void blackoutAfterCatchingUp() {
+        cluster.awaitOneRing()
+                .degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(SLOW_LINK_NS, 0))
+                .runFor(Duration.ofMillis(INTERVAL_MAX_MS));
+        final NodeSet early = SimulatedCluster.nodes(some(1).get(0));
+        cluster.cut(cluster.all(), early)
+                .cut(early, cluster.all())
+                .runFor(Duration.ofNanos(SLOW_LINK_NS * cluster.all().size()));
+        cluster.partition(cluster.all().asList().stream().map(NodeSet::of).toArray(NodeSet[]::new))
+                .runFor(APART);
+        cluster.heal().awaitOneRing().runFor(CAUGHT_UP);
+        blackout();
         startAll();
     }
 

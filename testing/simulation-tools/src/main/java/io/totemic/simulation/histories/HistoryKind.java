@@ -21,6 +21,9 @@ public enum HistoryKind {
     /** A {@code ReplicatedMap}, with everything that its clients and watchers can do. */
     SHARED_MAP(cluster -> new SharedMapHistory(cluster, false)),
 
+    /** A map with leased reads, which must be linearizable. */
+    LEASED_READS(LeasedReadHistory::new),
+
     /**
      * A cluster singleton on nodes that are never late by more than the takeover delay covers: there must never be two
      * instances at once.

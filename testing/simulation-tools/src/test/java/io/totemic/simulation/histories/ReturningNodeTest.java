@@ -70,6 +70,19 @@ final class ReturningNodeTest {
         assertCaughtUpByTail();
     }
 
+    @SimulatedTest(seeds = 2)
+    void shouldStoreWhatItHasReplayed(final SimulatedCluster simulated) {
+        open(simulated, IN_MEMORY.durable());
+        cluster.partition(SimulatedCluster.nodes(1, 2));
+        writeMissed();
+        cluster.heal().awaitOneRing();
+        assertCaughtUpByTail();
+
+        cluster.runFor(Duration.ofSeconds(1)).crash(1).crash(2).crash(3).start();
+
+        assertThat(cluster.await(on(3).read(), A_WHILE).startingWith("missed/")).hasSize(MISSED);
+    }
+
     private void open(final SimulatedCluster simulated, final MapSettings<String, byte[]> settings) {
         cluster = simulated;
         maps = cluster.spawnOnEach("map", node -> ReplicatedMap.create(node, "it", settings));

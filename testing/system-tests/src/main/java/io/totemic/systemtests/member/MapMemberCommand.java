@@ -16,7 +16,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import picocli.CommandLine.Command;
@@ -31,6 +34,9 @@ public final class MapMemberCommand implements Callable<Integer> {
 
     private static final int CLIENTS = 8;
 
+    /** Between the writes of a client, so that some leased reads find none under way. */
+    private static final int REST_MAX_MS = 200;
+
     /** Short, so that some processes end while they write a snapshot. */
     private static final int LOG_BYTES = 64 * 1024;
 
@@ -43,7 +49,11 @@ public final class MapMemberCommand implements Callable<Integer> {
     @Option(names = "--durable", arity = "1", description = "Whether the map is durable.")
     private boolean isDurable;
 
+    @Option(names = "--leased-reads", arity = "1", description = "Whether to read under the lease, and check that.")
+    private boolean hasLeasedReads;
+
     private ReplicatedMap<String, Long> map;
+    private ReadChecker reads;
 
     @Override
     public Integer call() throws Exception {
@@ -51,9 +61,14 @@ public final class MapMemberCommand implements Callable<Integer> {
         NodeLogging.configure(config.logging(), System.err);
         final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "map");
         final Totemic totemic = Totemic.get(system);
-        final MapSettings<String, Long> settings = MapSettings.of(String.class, Long.class);
+        final MapSettings<String, Long> plain = MapSettings.of(String.class, Long.class);
+        final MapSettings<String, Long> settings = hasLeasedReads ? plain.withLeasedReads() : plain;
         map = ReplicatedMap.open(totemic, "counts", isDurable ? settings.durable(LOG_BYTES) : settings);
         totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
+        if (hasLeasedReads) {
+            reads = new ReadChecker(map, configFile.resolveSibling("highest-place"));
+            Child.listenerThread().execute(reads::run);
+        }
         for (int client = 0; client < CLIENTS; client++) {
             beginCount();
         }
@@ -77,7 +92,15 @@ public final class MapMemberCommand implements Callable<Integer> {
                 beginCount();
             } else {
                 Child.report("WRITTEN " + key + " " + count);
-                follow(key, count + 1, map.replace(key, version.get(), count + 1));
+                final Runnable next = () -> follow(key, count + 1, map.replace(key, version.get(), count + 1));
+                if (hasLeasedReads) {
+                    reads.onSeen(version.get());
+                    CompletableFuture.delayedExecutor(
+                                    ThreadLocalRandom.current().nextInt(REST_MAX_MS), TimeUnit.MILLISECONDS)
+                            .execute(next);
+                } else {
+                    next.run();
+                }
             }
         });
     }

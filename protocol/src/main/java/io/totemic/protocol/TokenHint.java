@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.totem.core;
+package io.totemic.protocol;
 
 /** What follows a message, so that the token need not go round in vain. Affects only timing; see decision 0081. */
 public enum TokenHint {
