@@ -11,6 +11,9 @@ data:
         cluster_name: totemic
         keyfile: /tmp/authkey
     }
+    totemic {
+        silence: 900
+    }
     nodelist {
         node {
             nodeid: 1

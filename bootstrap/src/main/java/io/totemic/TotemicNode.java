@@ -223,7 +223,8 @@ public interface TotemicNode {
     /**
      * The takeover delay: how long the remaining nodes should wait after the loss of a node before they take over what
      * it was doing. It is the sum of the token timeout, within which a node that was cut off suspends itself and
-     * notifies its users, and the consensus timeout, as a margin for delays on that node.
+     * notifies its users, and the consensus timeout, as a margin for delays on that node. It does not depend on {@code
+     * totemic.silence}.
      */
     default CompletionStage<Duration> takeoverDelay() {
         return separation();

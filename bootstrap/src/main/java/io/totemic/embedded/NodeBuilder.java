@@ -35,12 +35,15 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The settings of an {@link EmbeddedNode}. It needs {@link #peers} or {@link #dns}, and a key or {@link #unencrypted}.
- * Whatever is not set here comes from {@code application.conf} and system properties, if there are any.
+ * Whatever is not set here comes from {@code application.conf} and system properties, if there are any. A node that is
+ * silent for 900 ms is excluded, unless {@code totemic.cluster.totemic.silence} says otherwise.
  */
 public final class NodeBuilder {
     private static final String TOTEM = "totemic.cluster.totem.";
     private static final String NODES = "totemic.cluster.nodelist.node";
     private static final String DNS = "totemic.discovery.dns.name";
+    private static final String SILENCE = "totemic.cluster.totemic.silence";
+    private static final int SILENCE_MS = 900;
     private static final int KEY_BYTES = 128;
 
     /** One key of each {@code reference.conf} that a shaded jar may have dropped. */
@@ -185,9 +188,13 @@ public final class NodeBuilder {
                             .map(peer -> Map.<String, Object>of("nodeid", peer.getKey(), "ring0_addr", peer.getValue()))
                             .toList());
         }
+        // Fewer than three nodes cannot exclude one.
+        final Map<String, Integer> defaults =
+                peers.isEmpty() || peers.size() >= 3 ? Map.of(SILENCE, SILENCE_MS) : Map.of();
         final Config config = ConfigFactory.parseMap(values)
                 .withFallback(further)
                 .withFallback(application)
+                .withFallback(ConfigFactory.parseMap(defaults))
                 .withFallback(reference())
                 .resolve();
         if (!config.getString("totemic.corosync-conf").isEmpty()) {

@@ -34,13 +34,12 @@ import org.apache.pekko.actor.typed.Behavior;
  *       that refuses smaller tokens than it has seen is safe whatever clocks and pauses do.
  *   <li><b>By the clock</b>, nobody receives {@link Granted} while an earlier holder has not been notified that its
  *       grant is over, <i>provided</i> that no node is delayed by more than a bound. A node that was cut off suspends
- *       its holders at most one token timeout after the last token. Until then they continue while the ring changes,
- *       and beyond that if all nodes with which their node had quorum move to the new ring together with it. The
- *       remaining nodes form a ring without the lost node after that token, and notify nobody of a grant until they
- *       have been together for the hand-over delay, by default the sum of token timeout and consensus timeout. They do
- *       not wait for a node that has certainly ended ({@link TotemicNode#hasEnded}): its process was killed or has
- *       crashed and its host has reported that, or it left in an orderly way. So a node may be delayed by the consensus
- *       timeout (4.4 s with three nodes and the default settings), which includes pauses of its JVM, a slow network and
+ *       its holders within {@code totemic.silence}, or without that setting within the token timeout. Holders continue
+ *       while the ring changes as long as their node has its quorum lease. The remaining nodes notify nobody of a grant
+ *       until that time and a margin have passed. They do not wait for a node that has certainly ended ({@link
+ *       TotemicNode#hasEnded}): its process was killed or has crashed and its host has reported that, or it left in an
+ *       orderly way. So a node may be delayed by that margin: 1 s with {@code totemic.silence}, otherwise the consensus
+ *       timeout (4.4 s with three nodes and the default settings). This includes pauses of its JVM, a slow network and
  *       a busy dispatcher. A holder that pauses for longer acts as holder from the end of the pause until it is
  *       notified, which is as soon as its node has read what arrived meanwhile. Only tokens protect against that.
  * </ul>

@@ -31,10 +31,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * whatever pauses occur.
  *
  * <p>When a process ends while its host keeps running, the host notifies the other nodes, and the next instance starts
- * at once, as after a hand-over. When a host or the network fails silently, the next instance starts after the other
- * nodes have noticed the loss (token timeout), agreed to continue (consensus timeout), and waited for the hand-over
- * delay, which is the sum of both: 16 s with three nodes and default settings, 22 s with five, and proportionally less
- * with a shorter {@code token}.
+ * at once, as after a hand-over. When a host or the network fails silently, the next instance starts one second after
+ * {@code totemic.silence}. Without that setting it starts a little after the sum of token timeout and consensus
+ * timeout: 9 s with three nodes and default settings. An instance on another node continues.
  */
 public final class ClusterSingleton {
 

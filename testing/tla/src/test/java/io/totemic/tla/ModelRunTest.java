@@ -71,7 +71,7 @@ class ModelRunTest {
      */
     @Test
     void shouldPlantAFaultForEachInvariant() throws IOException {
-        for (final String module : List.of("Membership", "Ordering")) {
+        for (final String module : List.of("Membership", "Ordering", "Lease")) {
             final List<String> violated = ModelRun.allOf(MODELS).stream()
                     .filter(run -> run.module().equals(module))
                     .map(ModelRun::violated)
