@@ -84,6 +84,9 @@ final class RingWatch<M> {
     private boolean isRingQuorate;
     private boolean hadPromises;
 
+    /** Also holds on a later ring whose members cannot say it. */
+    private long takeoverNs;
+
     /** With this takeover delay; null for that of the node, which a reload may change. */
     RingWatch(
             final TotemicNode node,
@@ -164,8 +167,8 @@ final class RingWatch<M> {
         if (standing != Standing.IN_FORCE) {
             return false;
         }
-        final long untilTakeoverNs =
-                takeover().map(known -> known.atNs() - lease().nowNs()).orElse(0L);
+        takeover().ifPresent(known -> takeoverNs = known.atNs());
+        final long untilTakeoverNs = takeoverNs - lease().nowNs();
         if (untilTakeoverNs > 0) {
             timers.startSingleTimer(
                     TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(untilTakeoverNs));
@@ -212,6 +215,7 @@ final class RingWatch<M> {
             isRingQuorate = isPrimary;
             hasLease &= isRingQuorate;
             hadPromises = takeover().isPresent();
+            takeover().ifPresent(known -> takeoverNs = known.atNs());
         } else {
             continueFor(verdict.lease());
         }

@@ -25,11 +25,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Two nodes of one cluster over real sockets, with different keys and with the same key. */
+@Tag("full")
 final class DifferentKeysTest {
 
     private static final NodeId ONE = NodeId.of(1);

@@ -29,11 +29,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The command of the operator and the watcher of the node, which communicate through the state directory. */
+@Tag("full")
 class RekeyCommandTest {
 
     private static final int OLD = 0x00A1;

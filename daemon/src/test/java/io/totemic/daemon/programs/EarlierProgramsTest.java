@@ -28,6 +28,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -38,6 +39,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * The programs in {@code src/test/programs} were written and compiled with commit 07ad07c, from which on the API only
  * grows: what its README, guide and other pages showed. They are never edited; they must compile and work.
  */
+@Tag("full")
 final class EarlierProgramsTest {
 
     private static final Path SOURCES = Path.of("src/test/programs").toAbsolutePath();

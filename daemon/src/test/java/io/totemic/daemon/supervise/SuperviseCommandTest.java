@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The command with real processes. */
+@Tag("full")
 class SuperviseCommandTest {
 
     /** Leaves a child and a grandchild in a session of its own, and writes the time until it is ended. */

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real actor systems on loopback, with Pekko Cluster beside Totemic. */
+@Tag("full")
 final class PekkoClusterTest {
 
     private static final Config WITHOUT_DOWNING = ConfigFactory.parseMap(
@@ -61,7 +62,6 @@ final class PekkoClusterTest {
 
     /** A planted split brain: each side removes the other. It shows that overlaps are found, and that leases work. */
     @Test
-    @Tag("full")
     void shouldRunOnlyTheSingletonWithoutLeaseTwiceInASplitBrain() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
             cluster.start();
@@ -84,7 +84,6 @@ final class PekkoClusterTest {
 
     /** Regression: the singleton and the shard region of the oldest node were never reached again. */
     @Test
-    @Tag("full")
     void shouldReachWhatHasLostItsLeaseForAMoment() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
             cluster.start();
@@ -104,7 +103,6 @@ final class PekkoClusterTest {
 
     /** Regression: a starved node came back, was granted the lease, and its resolver removed three nodes of five. */
     @Test
-    @Tag("full")
     void shouldNotLetTheResolverOfAnOutsiderAct() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(WITHOUT_DOWNING, directory)) {
             cluster.start();

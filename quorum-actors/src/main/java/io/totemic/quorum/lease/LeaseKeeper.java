@@ -185,9 +185,10 @@ public final class LeaseKeeper {
         }
         final long startNs = start.onPrimary(status, rule, forgottenUntilNs, nowNs);
         terms.values().forEach(each -> takeoverNs = Math.max(takeoverNs, synchronisedNs + each.takeoverNs()));
-        final LeaseTerm.Takeover takeover = new LeaseTerm.Takeover(
-                Math.max(takeoverNs, startNs + Math.min(pulses.marginNs(), settings.tokenNs())),
-                pulses.isWatching() ? pulses.silenceNs() + pulses.marginNs() : 0);
+        // This ring takes the locks from absent nodes. If they return, their holders still need their time.
+        takeoverNs = Math.max(takeoverNs, startNs + Math.min(pulses.marginNs(), settings.tokenNs()));
+        final LeaseTerm.Takeover takeover =
+                new LeaseTerm.Takeover(takeoverNs, pulses.isWatching() ? pulses.silenceNs() + pulses.marginNs() : 0);
         term.primary(ringId, startNs, pulses.hasPromises() ? Optional.of(takeover) : Optional.empty());
         pulses.onPrimary(
                 new PrimaryRing(ringId, status.members(), rule, pulses.hasPromises(), isMajorityEnough(count)), nowNs);

@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.quorum.core.RosterHistory.Mistake;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes of the roster while nodes crash and the network splits: never two quorate rings. */
+@Tag("full")
 class RosterAgreementTest {
 
     private static final int HISTORIES = Integer.getInteger("totemic.histories", 1_500);

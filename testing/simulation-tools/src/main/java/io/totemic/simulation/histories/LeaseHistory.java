@@ -47,7 +47,7 @@ final class LeaseHistory implements History {
     private static final int FAULTS = 6;
     private static final int WAIT_MAX_MS = 3000;
     private static final Duration LAST = Duration.ofSeconds(90);
-    private static final Capabilities WITHOUT_PULSES =
+    static final Capabilities WITHOUT_PULSES =
             Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.PULSES.number()));
 
     private enum Fault {

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * reported which frames it has, so the other one delivers them in the transitional configuration of both. The scenarios
  * are those of the mutants that forget this.
  */
+@Tag("full")
 final class AbandonedAttemptTest {
 
     private static final int SEEDS = 300;

@@ -1,0 +1,54 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
+import io.totemic.protocol.NodeId;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.Seeds;
+import io.totemic.simulation.kit.ServicePerNode;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Leases on nodes that differ in timers, clocks and builds. */
+final class LeaseHistoryTest {
+
+    private static final Duration A_WHILE = Duration.ofSeconds(20);
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void shouldNeverHaveTwoLeases(final int nodes) {
+        Seeds.ofNodes(nodes).count(12).check(cluster -> assertThat(new LeaseHistory(cluster).run())
+                .isEmpty());
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 2,
+            totem = {"token: 2500", "totemic.silence: 400"})
+    void shouldLeaveAHolderItsMarginWhenItMeetsARestartedNodeAgain(final SimulatedCluster cluster) {
+        final ServicePerNode<Locks> locks = cluster.openOnEach(node -> Locks.open(node, "it"));
+        cluster.act(new Action.Build(NodeId.of(1), LeaseHistory.WITHOUT_PULSES))
+                .partition(SimulatedCluster.nodes(1, 2))
+                .start()
+                .runFor(A_WHILE);
+        final Locks.Held held =
+                (Locks.Held) cluster.await(locks.on(1).acquire("a", LockTable.Mode.EXCLUSIVE, A_WHILE), A_WHILE);
+
+        cluster.crash(2).partition(SimulatedCluster.nodes(2, 3)).start(2).runFor(Duration.ofMillis(1900));
+        final CompletionStage<Locks.Attempt> next = locks.on(2).acquire("a", LockTable.Mode.EXCLUSIVE, A_WHILE);
+        cluster.join().await(held.whenSuspended(), A_WHILE);
+        cluster.runFor(Duration.ofSeconds(1));
+
+        assertThat(next.toCompletableFuture()).isNotDone();
+    }
+}
