@@ -417,4 +417,23 @@ final class AeronLinksTest {
             assertThat(bench.node(2).session().directory()).exists();
         }
     }
+
+    /** Longer than Aeron keeps a silent stream, and so that it would ignore the sender for 0.8 s more. */
+    @Test
+    void shouldContinueAtOnceAfterAPause() {
+        try (LinkBench bench = new LinkBench(3, 35411, WINDOW, EACH)) {
+            bench.isPaused[3] = true;
+            bench.turnFor(200);
+            bench.node(2).sendToken(new NodeId(3), LinkBench.frame(1, 70), 0, 70);
+            bench.turnFor(1000);
+            bench.isPaused[3] = false;
+
+            for (int attempt = 0; attempt < 25 && bench.tokens.get(0).isEmpty(); attempt++) {
+                bench.node(3).sendToken(new NodeId(1), LinkBench.frame(2, 70), 0, 70);
+                bench.turnFor(20);
+            }
+            assertThat(bench.tokens.get(0)).contains(2);
+            bench.await(() -> bench.tokens.get(2).equals(List.of(1)));
+        }
+    }
 }
