@@ -107,6 +107,7 @@ final class MutantsCommand implements Callable<Integer> {
         } finally {
             // Stops the JVMs that are still running.
             executor.shutdownNow();
+            runner.close();
         }
         final long survivors =
                 outcomes.stream().filter(MutantOutcome::hasSurvived).count();

@@ -35,6 +35,17 @@ final class MutantRun {
 
     private static final long WATCH_INTERVAL_MS = 1_000L;
 
+    /** The violations of the last of so many seeds. */
+    record Result(long seeds, List<String> violations) {
+        String line() {
+            final Set<String> labels = new LinkedHashSet<>();
+            violations.forEach(violation -> labels.add(labelOf(violation)));
+            final String evidence =
+                    violations.isEmpty() ? "" : violations.get(0).replaceAll("\\s+", " ");
+            return RESULT + "\t" + seeds + "\t" + String.join(",", labels) + "\t" + evidence;
+        }
+    }
+
     private final LongFunction<Scenario> scenarioOf;
     private final AtomicLong seedBeganNs = new AtomicLong();
     private long seedsRun;
@@ -48,19 +59,24 @@ final class MutantRun {
      * of the histories to run instead. The last two may be empty.
      */
     public static void main(final String[] arguments) throws IOException {
+        System.out.println(of(arguments).line());
+        System.out.flush();
+        Runtime.getRuntime().halt(0);
+    }
+
+    /** Runs seeds by the arguments of {@link #main}. Ends the JVM if one of them hangs. */
+    static Result of(final String[] arguments) throws IOException {
         if (!arguments[5].isEmpty()) {
             final Histories histories = new Histories(HistoryKind.named(arguments[5]), Integer.parseInt(arguments[0]));
             final long from = Long.parseLong(arguments[1]);
-            new MutantRun(seed -> null).runHistories(histories, from, Integer.parseInt(arguments[2]));
-            Runtime.getRuntime().halt(0);
+            return new MutantRun(seed -> null).runHistories(histories, from, Integer.parseInt(arguments[2]));
         }
         final SimulationOptions options = new SimulationOptions(
                 Integer.parseInt(arguments[0]),
                 SimulationOptions.DEFAULT.durationNs(),
                 FaultProfile.named(arguments[3]));
         final LongFunction<Scenario> scenarioOf = arguments[4].isEmpty() ? options::scenario : read(arguments[4]);
-        new MutantRun(scenarioOf).run(Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
-        Runtime.getRuntime().halt(0);
+        return new MutantRun(scenarioOf).run(Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
     }
 
     private static LongFunction<Scenario> read(final String path) throws IOException {
@@ -68,8 +84,8 @@ final class MutantRun {
         return scenario::withSeed;
     }
 
-    private void runHistories(final Histories histories, final long from, final int seeds) {
-        startWatch();
+    private Result runHistories(final Histories histories, final long from, final int seeds) {
+        final Thread watch = startWatch();
         final List<String> violations = new ArrayList<>();
         try {
             histories.run(from, seeds, outcome -> {
@@ -83,18 +99,12 @@ final class MutantRun {
         } catch (final RuntimeException | StackOverflowError e) {
             violations.add("Failure: " + e);
         }
-        write(violations);
+        watch.interrupt();
+        return new Result(seedsRun, violations);
     }
 
-    private void startWatch() {
-        final Thread watch = new Thread(this::watch, "watch");
-        watch.setDaemon(true);
-        seedBeganNs.set(System.nanoTime());
-        watch.start();
-    }
-
-    private void run(final long from, final int seeds) {
-        startWatch();
+    private Result run(final long from, final int seeds) {
+        final Thread watch = startWatch();
         List<String> violations = List.of();
         try (Simulation simulation = new Simulation()) {
             for (long seed = from; seed < from + seeds && violations.isEmpty(); seed++) {
@@ -110,15 +120,8 @@ final class MutantRun {
             failure.add("Failure: " + e);
             violations = failure;
         }
-        write(violations);
-    }
-
-    private void write(final List<String> violations) {
-        final Set<String> labels = new LinkedHashSet<>();
-        violations.forEach(violation -> labels.add(labelOf(violation)));
-        final String evidence = violations.isEmpty() ? "" : violations.get(0).replaceAll("\\s+", " ");
-        System.out.println(RESULT + "\t" + seedsRun + "\t" + String.join(",", labels) + "\t" + evidence);
-        System.out.flush();
+        watch.interrupt();
+        return new Result(seedsRun, violations);
     }
 
     private void watch() {
@@ -126,16 +129,27 @@ final class MutantRun {
             while (System.nanoTime() - seedBeganNs.get() < SEED_LIMIT_NS) {
                 Thread.sleep(WATCH_INTERVAL_MS);
             }
-            write(List.of("Hang: a seed did not end in " + SEED_LIMIT_NS / 1_000_000_000L + " s"));
+            System.out.println(new Result(
+                            seedsRun, List.of("Hang: a seed did not end in " + SEED_LIMIT_NS / 1_000_000_000L + " s"))
+                    .line());
+            System.out.flush();
+            Runtime.getRuntime().halt(1);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(1);
     }
 
     /** A history reports the violations of the ring's checkers as its own failure. */
     private static String labelOf(final String violation) {
         final String own = violation.replaceFirst("^Failure: (?=[A-Z]\\d)", "");
         return own.substring(0, own.indexOf(':'));
+    }
+
+    private Thread startWatch() {
+        final Thread watch = new Thread(this::watch, "watch");
+        watch.setDaemon(true);
+        seedBeganNs.set(System.nanoTime());
+        watch.start();
+        return watch;
     }
 }

@@ -11,13 +11,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Tries mutants. Each is compiled, put in front of this process's class path, and run in its own JVM, so that a mutant
- * that exhausts the memory or never ends does no harm.
+ * Tries mutants. Each is compiled and run in another JVM, so that a mutant that exhausts the memory or never ends does
+ * no harm. That is a {@link WarmJvm} if it can replace the classes, and the result is as declared. Otherwise they are
+ * put in front of the class path of a new one.
  */
-public final class MutantRunner {
+public final class MutantRunner implements AutoCloseable {
 
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String QUIET = "<configuration><root level=\"OFF\"/></configuration>";
@@ -26,6 +30,7 @@ public final class MutantRunner {
     private final int nodes;
     private final long from;
     private final int seeds;
+    private final Queue<WarmJvm> idle = new ConcurrentLinkedQueue<>();
 
     /** For the project at {@code root}. Each mutant gets {@code seeds} seeds from {@code from} on. */
     public MutantRunner(final Path root, final int nodes, final long from, final int seeds) {
@@ -41,34 +46,54 @@ public final class MutantRunner {
         final Path directory = Files.createTempDirectory("totemic-mutant-");
         try {
             new MutantCompiler(root, CLASS_PATH).compile(mutant, directory);
-            final String[] result = resultOf(mutant, directory).split("\t", -1);
-            return new MutantOutcome(
-                    mutant,
-                    result[2].isEmpty() ? List.of() : List.of(result[2].split(",")),
-                    Long.parseLong(result[1]),
-                    result[3],
-                    System.nanoTime() - beganNs);
+            final Optional<MutantOutcome> warm = warmResultOf(mutant, directory)
+                    .map(line -> outcomeOf(mutant, line, beganNs))
+                    .filter(MutantOutcome::isAsDeclared);
+            return warm.isPresent() ? warm.get() : outcomeOf(mutant, resultOf(mutant, directory), beganNs);
         } finally {
             delete(directory);
         }
     }
 
-    private String resultOf(final Mutant mutant, final Path directory)
-            throws IOException, InterruptedException, MutantException {
-        final Path quiet = Files.writeString(directory.resolve("quiet.xml"), QUIET);
-        final Path output = directory.resolve("output.txt");
-        final List<String> command = new ArrayList<>(List.of(
+    private static MutantOutcome outcomeOf(final Mutant mutant, final String line, final long beganNs) {
+        final String[] result = line.split("\t", -1);
+        return new MutantOutcome(
+                mutant,
+                result[2].isEmpty() ? List.of() : List.of(result[2].split(",")),
+                Long.parseLong(result[1]),
+                result[3],
+                System.nanoTime() - beganNs);
+    }
+
+    private Optional<String> warmResultOf(final Mutant mutant, final Path directory)
+            throws IOException, InterruptedException {
+        final WarmJvm known = idle.poll();
+        final WarmJvm jvm =
+                known != null && known.isAlive() ? known : new WarmJvm(java(directory, CLASS_PATH), directory);
+        try {
+            return jvm.resultOf(directory, argumentsOf(mutant));
+        } finally {
+            idle.add(jvm);
+        }
+    }
+
+    private static List<String> java(final Path directory, final String classPath) throws IOException {
+        return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
+                "-Xms400m",
                 "-Xmx400m",
-                "-Dlogback.configurationFile=" + quiet,
+                "-Dlogback.configurationFile=" + Files.writeString(directory.resolve("quiet.xml"), QUIET),
                 "--add-opens",
                 "java.base/jdk.internal.misc=ALL-UNNAMED",
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",
-                directory + File.pathSeparator + CLASS_PATH,
-                MutantRun.class.getName(),
+                classPath);
+    }
+
+    private List<String> argumentsOf(final Mutant mutant) {
+        return List.of(
                 mutant.nodes().isEmpty() ? Integer.toString(nodes) : mutant.nodes(),
                 Long.toString(from),
                 Integer.toString(seeds),
@@ -76,7 +101,21 @@ public final class MutantRunner {
                 mutant.scenario().isEmpty()
                         ? ""
                         : root.resolve(mutant.scenario()).toString(),
-                mutant.history()));
+                mutant.history());
+    }
+
+    /** Ends the JVMs that wait for the next mutant. */
+    @Override
+    public void close() {
+        idle.forEach(WarmJvm::close);
+    }
+
+    private String resultOf(final Mutant mutant, final Path directory)
+            throws IOException, InterruptedException, MutantException {
+        final Path output = directory.resolve("output.txt");
+        final List<String> command = new ArrayList<>(java(directory, directory + File.pathSeparator + CLASS_PATH));
+        command.add(MutantRun.class.getName());
+        command.addAll(argumentsOf(mutant));
         final Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

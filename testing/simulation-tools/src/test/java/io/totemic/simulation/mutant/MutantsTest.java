@@ -160,7 +160,9 @@ final class MutantsTest {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return new MutantRunner(ROOT, NODES, 1, SEEDS).run(mutant);
+        try (MutantRunner runner = new MutantRunner(ROOT, NODES, 1, SEEDS)) {
+            return runner.run(mutant);
+        }
     }
 
     private static String text(final String original) {
