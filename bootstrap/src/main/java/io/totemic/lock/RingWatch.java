@@ -72,7 +72,7 @@ final class RingWatch<M> {
     private final Absentees absentees = new Absentees();
     private Role role;
     private RingId viewRing;
-    private RingId servedOn;
+    private boolean hasServed;
     private VoteQuorum.VerdictChanged verdict;
     private long life;
     private QuorumLease lease;
@@ -102,13 +102,13 @@ final class RingWatch<M> {
     /** The replica has this view. */
     void onView(final View<?> view) {
         if (view.isServing()) {
-            if (life != view.place().life() && view.ring().equals(servedOn)) {
-                // The queues have begun anew under holders that no change of the ring has warned.
+            if (life != view.place().life() && hasServed) {
+                // The queues have begun anew, under holders that may have been warned only now.
                 absentees.onRing(verdict == null ? NodeSet.EMPTY : verdict.members(), false);
                 awaitPast();
             }
             life = view.place().life();
-            servedOn = view.ring();
+            hasServed = true;
         }
         role = view.role();
         viewRing = view.ring();

@@ -16,6 +16,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,5 +51,14 @@ final class LeaseHistoryTest {
         cluster.runFor(Duration.ofSeconds(1));
 
         assertThat(next.toCompletableFuture()).isNotDone();
+    }
+
+    /** A restart and a merge begin a new life of the lock, in which a node that has stayed is first. */
+    @Test
+    void shouldLeaveAHolderItsMarginWhenTheLockBeginsAnew() {
+        new Histories(HistoryKind.LEASES, 5).run(32, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
     }
 }
