@@ -164,8 +164,13 @@ final class QuorumTest {
         }
         cluster.partition(nodes(1), nodes(2, 3));
 
-        cluster.runUntil("the others go on without it", () -> !others.isHeld(), LONG);
-        cluster.runUntil("the others hold it again", others::isHeld, LONG);
+        cluster.runUntil(
+                "the others go on without it",
+                () -> {
+                    assertThat(others.isHeld()).as("the lease of the majority").isTrue();
+                    return cluster.view(2).members().size() == 2;
+                },
+                LONG);
 
         assertThat(lease.isHeld()).isFalse();
         assertThat(lease.remaining()).isZero();
