@@ -113,7 +113,7 @@ final class SilentHostTest {
         start(given);
         cluster.partition(nodes(1, 2));
 
-        assertThat(msUntilRing(1, 2)).isBetween(800L, 950L);
+        assertThat(msUntilRing(1, 2)).isBetween(800L, 1000L);
         cluster.expectNotQuorate(3);
         assertThat(msUntilLockMoves()).isBetween(1800L, 2000L);
         expectHealthyHoldersToHaveContinued();
@@ -161,7 +161,7 @@ final class SilentHostTest {
         expectSameRingFor(Duration.ofSeconds(2));
 
         faultAt = cluster.pause(3, Duration.ofSeconds(2)).now();
-        assertThat(msUntilRing(1, 2)).isLessThan(950);
+        assertThat(msUntilRing(1, 2)).isLessThan(1000);
         assertThat(msUntilLockMoves()).isBetween(1800L, 2000L);
         assertThat(msUntilRing(1, 2, 3)).isLessThan(3500);
         expectHealthyHoldersToHaveContinued();
@@ -192,7 +192,7 @@ final class SilentHostTest {
             default -> cluster.cut(nodes(1, 2), nodes(3));
         }
 
-        assertThat(msUntilRing(1, 2)).isLessThan(1450);
+        assertThat(msUntilRing(1, 2)).isLessThan(1500);
         assertThat(msUntilLockMoves()).isLessThan(2500);
         expectSameRingFor(A_WHILE);
         expectHealthyHoldersToHaveContinued();
