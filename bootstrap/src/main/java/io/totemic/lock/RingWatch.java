@@ -83,6 +83,7 @@ final class RingWatch<M> {
     private boolean isUncontested;
     private boolean isRingQuorate;
     private boolean hadPromises;
+    private NodeSet lostSinceVerdict = NodeSet.EMPTY;
 
     /** Also holds on a later ring whose members cannot say it. */
     private long takeoverNs;
@@ -214,6 +215,11 @@ final class RingWatch<M> {
         if (verdict.verdict().state() != QuorumVerdict.State.PENDING) {
             isRingQuorate = isPrimary;
             hasLease &= isRingQuorate;
+            if (hadPromises && takeover().isPresent()) {
+                // The members have said how long to wait.
+                lostSinceVerdict.forEach(absentees::onWaited);
+            }
+            lostSinceVerdict = NodeSet.EMPTY;
             hadPromises = takeover().isPresent();
             takeover().ifPresent(known -> takeoverNs = known.atNs());
         } else {
@@ -235,10 +241,8 @@ final class RingWatch<M> {
         final NodeSet gone = absentees.onRing(verdict.members(), isContinued);
         if (!isContinued) {
             awaitPast();
-        } else if (hadPromises && takeover().isPresent()) {
-            // The members have said how long to wait.
-            gone.forEach(absentees::onWaited);
         } else {
+            lostSinceVerdict = lostSinceVerdict.plus(gone);
             for (final NodeId each : gone) {
                 timers.startSingleTimer(each, wrap.apply(new Waited(each)), delay());
             }

@@ -302,7 +302,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 runtime.transport().links(),
                 publisher,
                 intake,
-                settings.toleratedPauseNs(),
+                lease::toleratedPauseNs,
                 membership,
                 trackerCommands,
                 holderCommands,
@@ -363,7 +363,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     private void changeNodes() {
         final NodeSet configured = settings.membership().configured();
         runtime.transport().links().change(LinkPlan.of(settings.links(), settings.configured()));
-        frames.change(configured, settings.toleratedPauseNs());
+        frames.change(configured);
         publisher.notifyNodes(settings.nodelist());
         keys.ifPresent(service -> service.change(settings.membership()));
         reload.tell(new Reloading.NodesChanged(configured));

@@ -347,14 +347,9 @@ public record NodeSettings(
                 membership.capabilities().has(Capability.PULSES));
     }
 
-    /** After a pause of this length, the ring has gone on without this node. */
-    long toleratedPauseNs() {
-        return silenceNs > 0 ? silenceNs : membership.tokenNs();
-    }
-
     /** A turn of the ring loop that takes longer counts as a pause. */
     long lateTurnNs() {
-        return Math.min(membership.tokenNs() / 5, toleratedPauseNs() / 2);
+        return Math.min(membership.tokenNs() / 5, silenceNs > 0 ? silenceNs / 2 : Long.MAX_VALUE);
     }
 
     /** See {@link TotemicNode#takeoverDelay()}. */

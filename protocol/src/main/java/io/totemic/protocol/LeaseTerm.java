@@ -48,6 +48,7 @@ public final class LeaseTerm {
     private long tokensUntilNs = PAST_NS;
     private long echoesUntilNs = PAST_NS;
     private RingId primaryRing;
+    private long silenceNs;
     private volatile RingId installed;
     private volatile long untilNs = PAST_NS;
     private volatile boolean isQuorate;
@@ -181,6 +182,16 @@ public final class LeaseTerm {
     /** The members of this ring may serve: what was granted on another one must be confirmed. */
     public void synchronised(final RingId newRing) {
         ring = newRing;
+    }
+
+    /** The ring excludes nodes after this silence; 0 if it does not. */
+    public void silenceNs(final long newSilenceNs) {
+        silenceNs = newSilenceNs;
+    }
+
+    /** After a pause of this length, the ring has gone on without this node. */
+    public long toleratedPauseNs() {
+        return silenceNs > 0 ? silenceNs : tokenTermNs;
     }
 
     /** When the last token of the installed ring arrived. */

@@ -8,8 +8,9 @@ package io.totemic.supervision.core;
  * The quorum lease of the node, as far as its answers tell.
  *
  * <p>A lease is counted from the moment of the question, so it ends here no later than at the node. All other times are
- * tenths of the longest lease since quorum was gained. On an idle ring the rest of the lease varies between six and
- * eight tenths of the token timeout, so a warning at three tenths never comes while tokens arrive.
+ * tenths of the longest lease since quorum was gained, or the term has shrunk. On an idle ring the rest of the lease
+ * varies between six and eight tenths of the token timeout, so a warning at three tenths never comes while tokens
+ * arrive.
  */
 final class LeaseWatch {
 
@@ -22,6 +23,7 @@ final class LeaseWatch {
 
     private long tenthNs;
     private long untilNs;
+    private long latestEndNs;
     private long askAtNs;
     private boolean isAsked;
     private boolean isHeld;
@@ -40,7 +42,12 @@ final class LeaseWatch {
         isAsked = false;
         switch (answer.state()) {
             case HELD -> {
-                tenthNs = Math.max(isHeld ? tenthNs : 0, answer.leaseNs() / 10);
+                // The term has shrunk if the lease was cut short, or is too short although it was renewed.
+                final boolean isShorter = nowNs + answer.leaseNs() < untilNs - tenthNs
+                        || (askedNs + answer.leaseNs() > latestEndNs
+                                && answer.leaseNs() <= (WARNING_TENTHS + QUESTION_TENTHS) * tenthNs);
+                tenthNs = Math.max(isHeld && !isShorter ? tenthNs : 0, answer.leaseNs() / 10);
+                latestEndNs = nowNs + answer.leaseNs();
                 untilNs = askedNs + answer.leaseNs();
                 isHeld = true;
                 reason = null;

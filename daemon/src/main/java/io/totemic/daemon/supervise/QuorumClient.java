@@ -73,7 +73,10 @@ final class QuorumClient {
                 leaseMs > 0
                         ? QuorumAnswer.held(TimeUnit.MILLISECONDS.toNanos(leaseMs))
                         : QuorumAnswer.unknown("the node has no quorum lease");
-            case "pending" -> QuorumAnswer.unknown("the node is forming a ring");
+            case "pending" ->
+                leaseMs > 0
+                        ? QuorumAnswer.held(TimeUnit.MILLISECONDS.toNanos(leaseMs))
+                        : QuorumAnswer.unknown("the node is forming a ring");
             case "not quorate" ->
                 QuorumAnswer.lost(answer.path("verdict").path("explanation").asText("the node is not quorate"));
             default -> QuorumAnswer.unknown("the answer has no known state of quorum: '" + state + "'");

@@ -83,18 +83,18 @@ public final class LeaseStart {
         if (ring == null || !ring.equals(status.ringId())) {
             ring = status.ringId();
             members = status.members();
-            // Without a majority, fencing or an operator vouches for the absent nodes.
-            final boolean mayOverlap = !rule.nodes().minus(members).isEmpty()
-                    && rule.isMajority(members)
-                    && rule.isMajority(rule.nodes().minus(steady));
-            final long knownNs = mayOverlap ? promisesKnownNs(rule, forgottenUntilNs) : nowNs;
+            final long knownNs = promisesKnownNs(rule, forgottenUntilNs);
             startNs = knownNs > nowNs ? knownNs : Long.MIN_VALUE;
         }
         return startNs;
     }
 
-    /** When each majority has a member that knows all its promises. */
-    private long promisesKnownNs(final PrimaryRule rule, final Map<NodeId, Long> forgottenUntilNs) {
+    /** By these times of the members, when each majority has one that has forgotten nothing that still matters. */
+    public long promisesKnownNs(final PrimaryRule rule, final Map<NodeId, Long> forgottenUntilNs) {
+        // Without a majority, fencing or an operator vouches for the absent nodes.
+        if (rule.nodes().isSubsetOf(members) || !rule.isMajority(members)) {
+            return Long.MIN_VALUE;
+        }
         NodeSet unknown = rule.nodes().minus(steady);
         long knownNs = Long.MIN_VALUE;
         for (final NodeId member : members.asList().stream()

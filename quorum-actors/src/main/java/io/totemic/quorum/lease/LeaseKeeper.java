@@ -28,10 +28,12 @@ import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.core.ServiceId;
 import io.totemic.totem.link.PeerSignal;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +63,7 @@ public final class LeaseKeeper {
     private long synchronisedNs;
     private long takeoverNs = LeaseTerm.PAST_NS;
     private boolean hasEnded;
+    private boolean wasFragile;
     private NodeSet loggedExclusions = NodeSet.EMPTY;
     private long loggedSilenceNs = -1;
 
@@ -147,6 +150,7 @@ public final class LeaseKeeper {
         synchronisedNs = time.nowNs();
         term.synchronised(ringId);
         pulses.onSynchronised(terms, synchronisedNs);
+        term.silenceNs(pulses.silenceNs());
         if (contributions.size() > 1) {
             logSilence();
         }
@@ -174,19 +178,11 @@ public final class LeaseKeeper {
 
     private void begin(final QuorumStatus status, final PrimaryRule rule, final RingTally count) {
         final long nowNs = time.nowNs();
-        final TreeMap<NodeId, Long> forgottenUntilNs = new TreeMap<>();
-        for (final NodeId member : status.members()) {
-            // Without terms it is not known when a member has started.
-            forgottenUntilNs.put(
-                    member,
-                    terms.containsKey(member)
-                            ? synchronisedNs + terms.get(member).forgottenNs()
-                            : nowNs + term.termNs());
-        }
-        final long startNs = start.onPrimary(status, rule, forgottenUntilNs, nowNs);
+        final long startNs = start.onPrimary(status, rule, endsNs(status.members(), Terms::forgottenNs), nowNs);
         terms.values().forEach(each -> takeoverNs = Math.max(takeoverNs, synchronisedNs + each.takeoverNs()));
         // This ring takes the locks from absent nodes. If they return, their holders still need their time.
-        takeoverNs = Math.max(takeoverNs, startNs + Math.min(pulses.marginNs(), settings.tokenNs()));
+        takeoverNs =
+                Math.max(takeoverNs, start.promisesKnownNs(rule, endsNs(status.members(), Terms::forgottenHoldersNs)));
         final LeaseTerm.Takeover takeover =
                 new LeaseTerm.Takeover(takeoverNs, pulses.isWatching() ? pulses.silenceNs() + pulses.marginNs() : 0);
         term.primary(ringId, startNs, pulses.hasPromises() ? Optional.of(takeover) : Optional.empty());
@@ -195,6 +191,24 @@ public final class LeaseKeeper {
         term.countTokens(!pulses.isWatching());
         term.renewUntil(pulses.leaseUntilNs());
         term.quorate(true);
+        final boolean isFragile = pulses.isWatching() && count.settledCount().isPresent() && !isMajorityEnough(count);
+        if (isFragile && !wasFragile) {
+            QUORUM.warn("With these votes and quorum options the lease needs all members: if one is silent for"
+                    + " totemic.silence, the holders of locks on all are suspended");
+        }
+        wasFragile = isFragile;
+    }
+
+    private Map<NodeId, Long> endsNs(final NodeSet members, final ToLongFunction<Terms> restNs) {
+        final Map<NodeId, Long> ends = new TreeMap<>();
+        for (final NodeId member : members) {
+            // Without terms it is not known when a member has started.
+            ends.put(
+                    member,
+                    synchronisedNs
+                            + (terms.containsKey(member) ? restNs.applyAsLong(terms.get(member)) : term.termNs()));
+        }
+        return ends;
     }
 
     /** The vote count has handled messages, perhaps without telling anybody. */
@@ -205,9 +219,10 @@ public final class LeaseKeeper {
     }
 
     private boolean isMajorityEnough(final RingTally count) {
-        return count.settledCount()
-                .filter(votesNow -> LeaseStart.needsMajority(count.countedBy(), term.isFenced(), votesNow))
-                .isPresent();
+        return !count.countedBy().hasProvider()
+                || count.settledCount()
+                        .filter(votesNow -> LeaseStart.needsMajority(count.countedBy(), term.isFenced(), votesNow))
+                        .isPresent();
     }
 
     /** The node leaves or has failed, which frees the others from their promises. */

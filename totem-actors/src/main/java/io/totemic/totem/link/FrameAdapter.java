@@ -27,6 +27,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
@@ -45,7 +46,7 @@ public final class FrameAdapter implements LoopDuty {
     private final Links links;
     private final FrameIntake intake;
     private final FramePublisher publisher;
-    private long resubscribeAfterNs;
+    private final LongSupplier resubscribeAfterNs;
     private final ActorRef<MembershipActor.Command> membership;
     private final ActorRef<TrackerCommand> tracker;
     private final ActorRef<HolderCommand> holder;
@@ -67,7 +68,7 @@ public final class FrameAdapter implements LoopDuty {
             final Links links,
             final FramePublisher publisher,
             final FrameIntake intake,
-            final long resubscribeAfterNs,
+            final LongSupplier resubscribeAfterNs,
             final ActorRef<MembershipActor.Command> membership,
             final ActorRef<TrackerCommand> tracker,
             final ActorRef<HolderCommand> holder,
@@ -86,11 +87,10 @@ public final class FrameAdapter implements LoopDuty {
         this.notes = notes;
     }
 
-    /** The configuration was reloaded: replaces the nodelist, and the length of pauses as in the constructor. */
-    public void change(final NodeSet configured, final long newResubscribeAfterNs) {
+    /** The configuration was reloaded: replaces the nodelist. */
+    public void change(final NodeSet configured) {
         intake.change(configured);
         known = new KnownIds(configured);
-        resubscribeAfterNs = newResubscribeAfterNs;
     }
 
     @Override
@@ -142,7 +142,7 @@ public final class FrameAdapter implements LoopDuty {
                 millis(pause.lengthNs()),
                 millis(pause.thresholdNs()),
                 pause.isMostlyGc() ? ", of which GC " + millis(pause.gcNs()) + " ms" : "");
-        if (pause.lengthNs() >= resubscribeAfterNs) {
+        if (pause.lengthNs() >= resubscribeAfterNs.getAsLong()) {
             LOG.info("Process pause detected for {} ms, flushing membership messages.", millis(pause.lengthNs()));
             links.resubscribe();
         }

@@ -34,6 +34,10 @@ final class Echoes {
         members.forEach(member -> untilNs.merge(member, tokensUntilNs, Math::max));
     }
 
+    void limit(final long latestNs) {
+        untilNs.replaceAll((node, ns) -> Math.min(ns, latestNs));
+    }
+
     void forget(final Predicate<NodeId> isForgotten) {
         untilNs.keySet().removeIf(isForgotten);
     }

@@ -64,6 +64,7 @@ public final class Pulses {
     private int tellingPulses;
     private boolean isAsking;
     private long askNs;
+    private boolean hasJustResumed;
     private NodeSet toldSilent = NodeSet.EMPTY;
     private NodeSet keptOut = NodeSet.EMPTY;
 
@@ -152,6 +153,7 @@ public final class Pulses {
                 settings.patienceNs(),
                 settings.noticeNs(),
                 Math.max(forgottenUntilNs, nowNs) - nowNs,
+                Math.max(forgottenUntilNs + settings.tokenNs(), nowNs) - nowNs,
                 Math.max(Math.max(takeoverNs, promises.stoppedNs()), nowNs) - nowNs);
     }
 
@@ -173,10 +175,14 @@ public final class Pulses {
         final boolean isNew = primary == null || !primary.ringId().equals(ring.ringId());
         primary = ring;
         echoes.forget(node -> !ring.hasPromises() || !ring.members().contains(node));
+        if (isWatching()) {
+            // Otherwise the longer lease of an earlier ring would look like one that runs out.
+            echoes.limit(nowNs + LeaseTerm.reliablePartNs(silenceNs));
+        }
         recount();
         if (isNew && isWatching()) {
             askNs = Math.min(askNs, nowNs);
-            // The echoes that this node has may be about to end.
+
             firstEchoesDueNs = leaseUntilNs > nowNs ? LeaseTerm.PAST_NS : nowNs + LeaseTerm.reliablePartNs(silenceNs);
         }
     }
@@ -217,6 +223,11 @@ public final class Pulses {
                     out);
         } else if (pulse.body() instanceof Pulse.Echo echo && echo.life() == life) {
             suspicions.onPulse(pulse, true, isWatching(), nowNs);
+            if (hasJustResumed && echo.termNs() == 0 && promises.isOfMember(pulse)) {
+                // The question has overtaken the answers that the member was missing.
+                hasJustResumed = false;
+                askNs = nowNs;
+            }
             if (hasPromisedLease() && promises.isOfMember(pulse)) {
                 echoes.onEcho(pulse.sender(), echo, primary, nowNs);
                 recount();
@@ -298,6 +309,7 @@ public final class Pulses {
     private void noteOwnPause(final long nowNs) {
         if (isAsking && nowNs - askNs > intervalNs() / 2) {
             suspicions.onOwnPause(nowNs - askNs, nowNs);
+            hasJustResumed = true;
             askNs = nowNs;
         }
     }
@@ -316,7 +328,7 @@ public final class Pulses {
 
     /** When subscribers must learn that this node may have been excluded, long before it misses the token. */
     private long lapseNs() {
-        if (!isOperational || !hasPromisedLease()) {
+        if (!isOperational || !hasPromisedLease() || !primary.ringId().equals(installed.ringId())) {
             return Deadlines.NONE;
         }
         if (isWatching()) {

@@ -19,11 +19,13 @@ import java.util.Optional;
  * @param patienceNs the longest silence that it can promise to wait for
  * @param noticeNs how long after a token its holders may still act
  * @param forgottenNs for how long promises of its previous process may still last
+ * @param forgottenHoldersNs for how long holders that relied on them may still act
  * @param takeoverNs for how long holders on lost nodes may still act
  */
-public record Terms(long silenceNs, long patienceNs, long noticeNs, long forgottenNs, long takeoverNs) {
+public record Terms(
+        long silenceNs, long patienceNs, long noticeNs, long forgottenNs, long forgottenHoldersNs, long takeoverNs) {
 
-    private static final int BYTES = 1 + 5 * Long.BYTES;
+    private static final int BYTES = 1 + 6 * Long.BYTES;
 
     /** These terms, followed by the rest of a contribution. */
     public byte[] before(final byte[] votes) {
@@ -34,6 +36,7 @@ public record Terms(long silenceNs, long patienceNs, long noticeNs, long forgott
                 .putLong(patienceNs)
                 .putLong(noticeNs)
                 .putLong(forgottenNs)
+                .putLong(forgottenHoldersNs)
                 .putLong(takeoverNs)
                 .put(votes)
                 .array();
@@ -45,7 +48,8 @@ public record Terms(long silenceNs, long patienceNs, long noticeNs, long forgott
             return Optional.empty();
         }
         final ByteBuffer buffer = ByteBuffer.wrap(contribution, 1, BYTES - 1).order(ByteOrder.LITTLE_ENDIAN);
-        return Optional.of(new Terms(time(buffer), time(buffer), time(buffer), time(buffer), time(buffer)));
+        return Optional.of(
+                new Terms(time(buffer), time(buffer), time(buffer), time(buffer), time(buffer), time(buffer)));
     }
 
     /** What follows the terms in a contribution; nothing if it is malformed. */

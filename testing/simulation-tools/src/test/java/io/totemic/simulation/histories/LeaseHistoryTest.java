@@ -48,7 +48,7 @@ final class LeaseHistoryTest {
         cluster.crash(2).partition(SimulatedCluster.nodes(2, 3)).start(2).runFor(Duration.ofMillis(1900));
         final CompletionStage<Locks.Attempt> next = locks.on(2).acquire("a", LockTable.Mode.EXCLUSIVE, A_WHILE);
         cluster.join().await(held.whenSuspended(), A_WHILE);
-        cluster.runFor(Duration.ofSeconds(1));
+        cluster.runFor(Duration.ofSeconds(3));
 
         assertThat(next.toCompletableFuture()).isNotDone();
     }
