@@ -99,7 +99,7 @@ final class QuorumScenario extends Scenario {
 
     private static String lastExplanation(final Ring ring, final int node) {
         return ring.process(node).log().stream()
-                .filter(line -> line.contains("[VOTEQ"))
+                .filter(line -> line.contains("[VOTEQ") && !line.contains("The identity of this cluster"))
                 .reduce("no explanation yet", (earlier, later) -> later);
     }
 }
