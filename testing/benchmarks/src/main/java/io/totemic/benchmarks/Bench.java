@@ -40,6 +40,7 @@ public final class Bench implements CommandProvider {
     public static void main(final String[] arguments) {
         final CommandLine commands = SystemTests.commandLine();
         List.of(
+                        new AllCommand(),
                         new CompareCommand(),
                         new CompareLinksCommand(),
                         new CompareMapsCommand(),

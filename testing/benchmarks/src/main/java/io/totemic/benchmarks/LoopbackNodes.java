@@ -9,6 +9,9 @@ import ch.qos.logback.classic.Logger;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
+import io.totemic.systemtests.harness.Cluster;
+import io.totemic.systemtests.harness.CorosyncConf;
+import io.totemic.systemtests.harness.Hosts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +20,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.LoggerFactory;
 
-/** Starts the nodes of a cluster of three on the loopback interface: in the clear, and else with the defaults. */
+/** Starts the nodes of a cluster of three, with the defaults; on the loopback interface unless addresses are given. */
 public final class LoopbackNodes {
 
     private static final String CLUSTER = """
-            totemic.cluster {
-              totem { cluster_name = bench, secauth = off }
-              nodelist { node = [
-                { nodeid = 1, ring0_addr = "127.0.0.1" }
-                { nodeid = 2, ring0_addr = "127.0.0.2" }
-                { nodeid = 3, ring0_addr = "127.0.0.3" }
-              ] }
-            }
+            totemic.cluster.totem.cluster_name = bench
             # All nodes stop in the end, and the last ones would wait for nothing.
             totemic.replicas.hand-over = 1 s
             pekko { loglevel = WARNING, jvm-shutdown-hooks = off }
@@ -38,12 +34,28 @@ public final class LoopbackNodes {
 
     /** An actor system whose node has started. */
     public static ActorSystem<Void> start(final int node, final int port, final Path stateDirectory) {
+        return start(
+                node, Cluster.nodes(3).stream().map(Hosts.LOOPBACK::address).toList(), port, stateDirectory);
+    }
+
+    /** The same where the nodes have these addresses. */
+    public static ActorSystem<Void> start(
+            final int node, final List<String> addresses, final int port, final Path stateDirectory) {
         // Without a configuration, logback would write a line for each lock.
         ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.ERROR);
         final Config own = ConfigFactory.parseMap(Map.of(
-                "totemic.node-id", node,
-                "totemic.cluster.system.state_dir", stateDirectory.toString(),
-                "totemic.cluster.totem.interface", List.of(Map.of("linknumber", 0, "mcastport", port))));
+                "totemic.node-id",
+                node,
+                "totemic.cluster.totem.key",
+                CorosyncConf.KEY,
+                "totemic.cluster.nodelist.node",
+                Cluster.nodes(addresses.size()).stream()
+                        .map(each -> Map.of("nodeid", each, "ring0_addr", addresses.get(each - 1)))
+                        .toList(),
+                "totemic.cluster.system.state_dir",
+                stateDirectory.toString(),
+                "totemic.cluster.totem.interface",
+                List.of(Map.of("linknumber", 0, "mcastport", port))));
         final ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 "bench",

@@ -65,8 +65,9 @@ public final class CompareCommand extends Scenario {
             names = "--systems",
             split = ",",
             description = "Some of totemic (its application a listener on a thread of its own), totemic-actor,"
-                    + " totemic-loop (a listener on the ring loop), corosync-knet, corosync-udpu, jgroups-tcp,"
-                    + " jgroups-udp; by default all but totemic-actor, totemic-loop and jgroups-udp.")
+                    + " totemic-loop (a listener on the ring loop), totemic-cpg (a C program),"
+                    + " corosync-knet, corosync-udpu, jgroups-tcp, jgroups-udp; by default"
+                    + " totemic, both of Corosync, and jgroups-tcp.")
     private List<String> systems;
 
     @Option(
@@ -124,7 +125,8 @@ public final class CompareCommand extends Scenario {
         }
         final List<Contender> all = new ArrayList<>(List.of(Contender.values()));
         if (!isFull) {
-            all.removeAll(List.of(Contender.TOTEMIC_ACTOR, Contender.TOTEMIC_LOOP, Contender.JGROUPS_UDP));
+            all.removeAll(List.of(
+                    Contender.TOTEMIC_ACTOR, Contender.TOTEMIC_LOOP, Contender.TOTEMIC_CPG, Contender.JGROUPS_UDP));
         }
         return all;
     }

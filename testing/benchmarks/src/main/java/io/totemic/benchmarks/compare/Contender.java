@@ -20,6 +20,8 @@ enum Contender {
     TOTEMIC_ACTOR,
     /** Its application is a listener that is called on the ring loop. */
     TOTEMIC_LOOP,
+    /** Its application is the C program that Corosync has. */
+    TOTEMIC_CPG,
     COROSYNC_KNET,
     COROSYNC_UDPU,
     JGROUPS_TCP,
@@ -34,6 +36,8 @@ enum Contender {
             case TOTEMIC -> new TotemicMembers(hosts, setting, options, lines.totemic(), "thread");
             case TOTEMIC_ACTOR -> new TotemicMembers(hosts, setting, options, lines.totemic(), "actor");
             case TOTEMIC_LOOP -> new TotemicMembers(hosts, setting, options, lines.totemic(), "loop");
+            case TOTEMIC_CPG ->
+                new CorosyncNodes(hosts, setting, options.isKept(), "knet", lines.totemic(), true).servedByTotemic();
             case COROSYNC_KNET -> new CorosyncNodes(hosts, setting, options.isKept(), "knet", lines.corosync(), true);
             case COROSYNC_UDPU -> new CorosyncNodes(hosts, setting, options.isKept(), "udpu", lines.corosync(), true);
             case JGROUPS_TCP -> new JGroupsMembers(hosts, setting, options.isKept(), "tcp.xml");
@@ -52,7 +56,7 @@ enum Contender {
     }
 
     boolean isTotemic() {
-        return this == TOTEMIC || this == TOTEMIC_ACTOR || this == TOTEMIC_LOOP;
+        return this == TOTEMIC || this == TOTEMIC_ACTOR || this == TOTEMIC_LOOP || this == TOTEMIC_CPG;
     }
 
     boolean isCorosync() {

@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
+import io.totemic.benchmarks.turns.CProgram;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
@@ -16,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +33,8 @@ public final class CorosyncNodes extends Cluster {
 
     private final Hosts hosts;
     private final Path client;
+    private final int nodeCount;
+    private List<String> daemon = List.of("corosync", "-f");
 
     /**
      * Writes what the daemons need, and compiles the client.
@@ -47,6 +51,7 @@ public final class CorosyncNodes extends Cluster {
             final boolean hasClient) {
         super(isKept, setting.formLimitS());
         this.hosts = hosts;
+        nodeCount = setting.nodes();
         try {
             extract(SCRIPT);
             for (final int node : nodes(setting.nodes())) {
@@ -66,13 +71,36 @@ public final class CorosyncNodes extends Cluster {
                 // No secret: whoever can read the benchmark's directory may know it.
                 Files.write(own(node).resolve("authkey"), "b".repeat(KEY_BYTES).getBytes(StandardCharsets.US_ASCII));
             }
-            client = hasClient ? compile() : Path.of("/bin/cat");
+            client = hasClient
+                    ? CProgram.compile(CorosyncNodes.class, CLIENT, directory(), "-lcpg", "-lpthread")
+                    : Path.of("/bin/cat");
         } catch (final IOException failure) {
             throw new UncheckedIOException("the files of Corosync cannot be written", failure);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new ScenarioFailure("interrupted", interrupted);
         }
+    }
+
+    /** Without real-time priority. */
+    CorosyncNodes atNormalPriority() {
+        try {
+            for (final int node : nodes(nodeCount)) {
+                Files.writeString(
+                        own(node).resolve("corosync.conf"),
+                        "system {\n    sched_rr: no\n}\n",
+                        StandardOpenOption.APPEND);
+            }
+        } catch (final IOException failure) {
+            throw new UncheckedIOException("the files of Corosync cannot be written", failure);
+        }
+        return this;
+    }
+
+    /** With {@code totemic node} in the place of Corosync's daemon, on the same files. */
+    CorosyncNodes servedByTotemic() {
+        daemon = Commands.totemic("node", "--config", "/etc/corosync/corosync.conf");
+        return this;
     }
 
     private Path own(final int node) {
@@ -91,20 +119,12 @@ public final class CorosyncNodes extends Cluster {
         return file;
     }
 
-    private Path compile() throws IOException, InterruptedException {
-        final Path program = directory().resolve(CLIENT);
-        final Path source = extract(CLIENT + ".c");
-        final Commands.Output gcc = Commands.run(
-                List.of("gcc", "-O2", "-o", program.toString(), source.toString(), "-lcpg", "-lpthread"), directory());
-        ScenarioFailure.unless(gcc.status() == 0, "gcc does not compile the client of Corosync: " + gcc.text());
-        return program;
-    }
-
     @Override
     public NodeProcess startNode(final int node) {
         final List<String> command = new ArrayList<>(hosts.in(node));
         command.addAll(
                 List.of("sh", directory().resolve(SCRIPT).toString(), own(node).toString(), client.toString()));
+        command.addAll(daemon);
         return add(new NodeProcess(node, command, directory(), log(node)));
     }
 }

@@ -23,6 +23,7 @@ final class JGroupsMembers extends Cluster {
     private final Hosts hosts;
     private final Setting setting;
     private final String stack;
+    private boolean isTuned;
 
     /** With a stack of its jar, such as {@code tcp.xml}. */
     JGroupsMembers(final Hosts hosts, final Setting setting, final boolean isKept, final String stack) {
@@ -30,6 +31,11 @@ final class JGroupsMembers extends Cluster {
         this.hosts = hosts;
         this.setting = setting;
         this.stack = stack;
+    }
+
+    JGroupsMembers tuned() {
+        isTuned = true;
+        return this;
     }
 
     @Override
@@ -45,6 +51,7 @@ final class JGroupsMembers extends Cluster {
                         .collect(Collectors.joining(",")));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
         command.addAll(List.of("compare-jgroups", "--stack", stack, "--node-id", String.valueOf(node)));
+        command.add("--tuned=" + isTuned);
         return start(node, command);
     }
 }

@@ -60,7 +60,7 @@ record Measurement(RingUnderTest ring, double seconds, boolean isWatchingToken) 
             TimeUnit.MILLISECONDS.sleep((long) (seconds * 1e3));
         } else {
             final String probe = "PROBE " + measured.bytes() + " " + measured.intervalMicros() + " "
-                    + measured.kind().probeSeconds();
+                    + Math.min(measured.kind().probeSeconds(), (int) Math.ceil(seconds));
             lost = ring.probe(probers, probe, fromSent, fromDue);
         }
         final List<Counted> after = ring.count();

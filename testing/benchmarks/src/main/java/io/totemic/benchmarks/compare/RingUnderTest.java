@@ -62,10 +62,16 @@ final class RingUnderTest implements AutoCloseable {
             final Contender.Lines lines,
             final Namespaces hosts)
             throws InterruptedException {
+        this(contender, setting, hosts, contender.cluster(hosts, setting, options, lines));
+    }
+
+    /** The same with this cluster, of which no node is started. */
+    RingUnderTest(final Contender contender, final Setting setting, final Namespaces hosts, final Cluster cluster)
+            throws InterruptedException {
         this.contender = contender;
         this.setting = setting;
         this.hosts = hosts;
-        cluster = contender.cluster(hosts, setting, options, lines);
+        this.cluster = cluster;
         try {
             for (final int node : Cluster.nodes(setting.nodes())) {
                 final NodeProcess started = cluster.startNode(node);
@@ -77,7 +83,7 @@ final class RingUnderTest implements AutoCloseable {
             cluster.awaitGroup();
             for (final NodeProcess member : members()) {
                 // The client of Corosync reports its own last, when it has joined.
-                member.await("PID", contender.isCorosync() ? 1 : 0);
+                member.await("PID", cluster instanceof CorosyncNodes ? 1 : 0);
                 pids.add(member.reported("PID").stream()
                         .map(line -> line.number(0))
                         .toList());
@@ -90,6 +96,15 @@ final class RingUnderTest implements AutoCloseable {
 
     Contender contender() {
         return contender;
+    }
+
+    void setFrozen(final boolean isFrozen) throws InterruptedException {
+        cluster.setFrozen(isFrozen);
+    }
+
+    /** The process ids of the nodes, without those of their C clients. */
+    List<Long> daemons() {
+        return pids.stream().map(all -> all.get(0)).toList();
     }
 
     Namespaces hosts() {

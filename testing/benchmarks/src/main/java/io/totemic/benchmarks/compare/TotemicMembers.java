@@ -11,12 +11,14 @@ import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Nodes of Totemic, with the flags of this JVM, which are those that the launcher gives to a node. */
 final class TotemicMembers extends Ring {
 
     private final String listener;
+    private List<String> program = Commands.java(Bench.class.getName(), "compare-totemic");
 
     /**
      * With these lines of section totem.
@@ -33,6 +35,12 @@ final class TotemicMembers extends Ring {
         this.listener = listener;
     }
 
+    /** With the nodes of the build in that directory. */
+    TotemicMembers ofBuild(final Path home) {
+        program = List.of(home.resolve("totemic").toString(), "bench", "compare-totemic");
+        return this;
+    }
+
     private static CorosyncConf configuration(final Hosts hosts, final Setting setting, final List<String> lines) {
         final CorosyncConf text = CorosyncConf.on(hosts, setting.nodes());
         if (setting.isEncrypted()) {
@@ -45,10 +53,6 @@ final class TotemicMembers extends Ring {
 
     @Override
     public NodeProcess startNode(final int node) {
-        return startMember(
-                node,
-                List.of(),
-                Commands.java(Bench.class.getName(), "compare-totemic"),
-                List.of("--listener", listener));
+        return startMember(node, List.of(), program, List.of("--listener", listener));
     }
 }

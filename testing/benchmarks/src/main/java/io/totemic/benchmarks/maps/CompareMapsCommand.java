@@ -7,6 +7,7 @@ package io.totemic.benchmarks.maps;
 import io.totemic.benchmarks.Median;
 import io.totemic.benchmarks.Table;
 import io.totemic.systemtests.harness.Histograms;
+import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.util.ArrayList;
@@ -110,8 +111,8 @@ public final class CompareMapsCommand extends Scenario {
         }
         try {
             for (final String system : systems) {
-                final MapCluster cluster =
-                        new MapCluster(system, List.of("--port=" + port, "--durable=" + isDurable), isKept);
+                final MapCluster cluster = new MapCluster(
+                        Hosts.LOOPBACK, system, List.of("--port=" + port, "--durable=" + isDurable), isKept);
                 clusters.add(cluster);
                 cluster.form();
                 warmUp(cluster, loads);

@@ -123,7 +123,7 @@ final class MapClients {
             final boolean isWrite = workload == Workload.WRITE || (workload == Workload.MIXED && calls % 2 == 0);
             final int key = key(isWrite);
             final long certain = registers.certain(key);
-            return (isWrite ? write(key) : map.get(NAMES.get(key))).thenAccept(value -> {
+            return (isWrite ? write(key) : read(NAMES.get(key))).thenAccept(value -> {
                 synchronized (latencies) {
                     Histograms.record(latencies, System.nanoTime() - calledNs);
                 }
@@ -137,6 +137,12 @@ final class MapClients {
         private int key(final boolean isWrite) {
             final int row = workload == Workload.MIXED ? 0 : (int) (calls % (Registers.KEYS / clients));
             return row * clients + (isWrite ? number : (number + 1) % clients);
+        }
+
+        private CompletionStage<byte[]> read(final String name) {
+            return workload == Workload.LOCAL_READ
+                    ? CompletableFuture.completedFuture(map.getLocal(name))
+                    : map.get(name);
         }
 
         private CompletionStage<byte[]> write(final int key) {

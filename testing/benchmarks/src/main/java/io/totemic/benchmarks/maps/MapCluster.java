@@ -7,6 +7,7 @@ package io.totemic.benchmarks.maps;
 import io.totemic.benchmarks.Bench;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Histograms;
+import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
 import io.totemic.systemtests.harness.ScenarioFailure;
@@ -36,14 +37,16 @@ final class MapCluster extends Cluster {
     /** What the clients of all nodes achieved; latencies in ns. */
     record Measured(double perSecond, Histogram latencies) {}
 
+    private final Hosts hosts;
     private final String system;
     private final List<String> arguments;
     private long calls;
     private long wrong;
 
     /** Of {@code totemic} or {@code raft}, with further {@link MemberOptions}. */
-    MapCluster(final String system, final List<String> arguments, final boolean isKept) {
+    MapCluster(final Hosts hosts, final String system, final List<String> arguments, final boolean isKept) {
         super(isKept, LIMIT_S);
+        this.hosts = hosts;
         this.system = system;
         this.arguments = arguments;
     }
@@ -54,10 +57,12 @@ final class MapCluster extends Cluster {
 
     @Override
     public NodeProcess startNode(final int node) {
-        final List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
+        final List<String> command = new ArrayList<>(hosts.in(node));
+        command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(JVM_FLAGS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
         command.addAll(List.of("compare-maps-" + system, "--node-id=" + node, "--directory=" + directory()));
+        command.add("--addresses=" + nodes(NODES).stream().map(hosts::address).collect(Collectors.joining(",")));
         command.addAll(arguments);
         return start(node, command);
     }

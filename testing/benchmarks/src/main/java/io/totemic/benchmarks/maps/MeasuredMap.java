@@ -14,4 +14,7 @@ interface MeasuredMap {
 
     /** A linearizable read. Completes with no bytes if there is no entry. */
     CompletionStage<byte[]> get(String key);
+
+    /** What the replica of this node has, which may be stale. */
+    byte[] getLocal(String key);
 }

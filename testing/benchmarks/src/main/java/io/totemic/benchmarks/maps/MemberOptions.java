@@ -7,6 +7,7 @@ package io.totemic.benchmarks.maps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** What a child of {@code compare-maps} is told. */
@@ -20,6 +21,9 @@ final class MemberOptions {
 
     @Option(names = "--port", required = true, description = "The port of all nodes.")
     int port;
+
+    @Option(names = "--addresses", required = true, split = ",", description = "Of all nodes.")
+    List<String> addresses;
 
     @Option(names = "--durable", description = "Answer a write when it is on disk.")
     boolean isDurable;

@@ -10,10 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.raft.Settable;
 import org.jgroups.raft.StateMachine;
 
@@ -25,7 +25,7 @@ final class RaftMap implements MeasuredMap, StateMachine {
 
     private static final byte[] NOTHING = {};
 
-    private final Map<String, byte[]> entries = new HashMap<>();
+    private final Map<String, byte[]> entries = new ConcurrentHashMap<>();
     private final Settable raft;
 
     RaftMap(final Settable raft) {
@@ -41,6 +41,11 @@ final class RaftMap implements MeasuredMap, StateMachine {
     @Override
     public CompletionStage<byte[]> get(final String key) {
         return call(key, NOTHING);
+    }
+
+    @Override
+    public byte[] getLocal(final String key) {
+        return entries.getOrDefault(key, NOTHING);
     }
 
     private CompletionStage<byte[]> call(final String key, final byte[] value) {

@@ -6,7 +6,6 @@ package io.totemic.benchmarks.maps;
 
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.Cluster;
-import io.totemic.systemtests.harness.Hosts;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,6 +16,8 @@ import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.TP;
+import org.jgroups.protocols.UDP;
 import org.jgroups.protocols.UFC;
 import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
@@ -32,10 +33,11 @@ import org.jgroups.protocols.raft.REDIRECT;
 import org.jgroups.stack.DiagnosticsHandler;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /**
- * A member of jgroups-raft. It has the protocols of the shipped {@code raft.xml}, but over TCP without delay between
- * three known loopback addresses, and without the sockets for diagnostics, failure detection and remote clients.
+ * A member of jgroups-raft. It has the protocols of the shipped {@code raft.xml}, but without
+ *  the sockets for diagnostics, failure detection and remote clients.
  */
 @Command(name = "compare-maps-raft", hidden = true, description = "A child of compare-maps.")
 public final class RaftMapCommand implements Callable<Integer> {
@@ -43,14 +45,19 @@ public final class RaftMapCommand implements Callable<Integer> {
     private static final long POLL_MS = 10;
     private static final long RETRANSMIT_MS = 500;
 
+    /** Longer than the turns of the other systems. */
+    private static final long FROZEN_MS = 600_000;
+
     @Mixin
     private MemberOptions options;
+
+    @Option(names = "--udp", description = "Over UDP with multicast, as shipped, and not over TCP with tcp_nodelay.")
+    private boolean isUdp;
 
     @Override
     public Integer call() throws Exception {
         final List<Integer> nodes = Cluster.nodes(MapCluster.NODES);
-        final TCP transport = new TCP();
-        transport.tcpNodelay(true);
+        final TP transport = isUdp ? new UDP() : new TCP().tcpNodelay(true);
         transport
                 .setBindAddress(address(options.node).getAddress())
                 .setBindPort(options.port)
@@ -72,7 +79,7 @@ public final class RaftMapCommand implements Callable<Integer> {
                 transport,
                 discovery,
                 new MERGE3(),
-                new FD_ALL3(),
+                new FD_ALL3().setTimeout(FROZEN_MS),
                 new VERIFY_SUSPECT2(),
                 new NAKACK2().useMcastXmit(false).setXmitInterval(RETRANSMIT_MS),
                 new UNICAST3().setXmitInterval(RETRANSMIT_MS),
@@ -96,6 +103,6 @@ public final class RaftMapCommand implements Callable<Integer> {
     }
 
     private InetSocketAddress address(final int node) {
-        return new InetSocketAddress(Hosts.LOOPBACK.address(node), options.port);
+        return new InetSocketAddress(options.addresses.get(node - 1), options.port);
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** An application with a {@link ReplicatedMap}, opened as the guide shows it. */
 @Command(name = "compare-maps-totemic", hidden = true, description = "A child of compare-maps.")
@@ -23,12 +24,21 @@ public final class TotemicMapCommand implements Callable<Integer> {
     @Mixin
     private MemberOptions options;
 
+    @Option(names = "--leased", description = "With leased reads.")
+    private boolean isLeased;
+
+    @Option(names = "--direct", description = "With callbacks on the thread of the map.")
+    private boolean isDirect;
+
     @Override
     public Integer call() throws Exception {
-        final ActorSystem<Void> system = LoopbackNodes.start(options.node, options.port, options.stateDirectory());
+        final ActorSystem<Void> system =
+                LoopbackNodes.start(options.node, options.addresses, options.port, options.stateDirectory());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> LoopbackNodes.stop(system), "leave"));
         Child.report("STARTED");
-        final MapSettings<String, byte[]> settings = MapSettings.of(String.class, byte[].class);
+        final MapSettings<String, byte[]> usual = MapSettings.of(String.class, byte[].class);
+        final MapSettings<String, byte[]> plain = isDirect ? usual.withDirectCallbacks() : usual;
+        final MapSettings<String, byte[]> settings = isLeased ? plain.withLeasedReads() : plain;
         final ReplicatedMap<String, byte[]> map =
                 ReplicatedMap.open(Totemic.get(system), "measured", options.isDurable ? settings.durable() : settings);
         map.read().toCompletableFuture().join();
@@ -41,6 +51,11 @@ public final class TotemicMapCommand implements Callable<Integer> {
             @Override
             public CompletionStage<byte[]> get(final String key) {
                 return map.get(key).thenApply(entry -> entry.map(Entry::value).orElseGet(() -> new byte[0]));
+            }
+
+            @Override
+            public byte[] getLocal(final String key) {
+                return map.local().get(key).map(Entry::value).orElseGet(() -> new byte[0]);
             }
         };
         // A ring has no leader. Its representative gets the clients that the leader of Raft gets.

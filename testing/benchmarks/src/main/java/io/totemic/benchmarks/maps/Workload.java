@@ -8,6 +8,8 @@ package io.totemic.benchmarks.maps;
 enum Workload {
     WRITE,
     READ,
+    /** Reads of the local replica, which promise nothing while others write. */
+    LOCAL_READ,
     /** Writes and reads in turn. A stale read would show here. */
     MIXED
 }

@@ -49,6 +49,11 @@ final class RegistersTest {
         final MapClients clients = new MapClients(
                 new MeasuredMap() {
                     @Override
+                    public byte[] getLocal(final String key) {
+                        throw new AssertionError("a local read verifies nothing");
+                    }
+
+                    @Override
                     public CompletionStage<?> put(final String key, final byte[] value) {
                         return CompletableFuture.completedFuture(value);
                     }

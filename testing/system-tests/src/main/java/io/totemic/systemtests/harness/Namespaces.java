@@ -39,6 +39,7 @@ public final class Namespaces implements Hosts {
     private final FileChannel lock;
     private final Thread atExit = new Thread(this::remove, "remove-namespaces");
     private int links = 1;
+    private NodeProcess ownSwitch;
 
     /** With so many nodes, all connected, over links of Ethernet's usual MTU. */
     public Namespaces(final String name, final int nodes) {
@@ -178,6 +179,22 @@ public final class Namespaces implements Hosts {
         inSwitch("link set p%d mtu %d", node, mtuBytes);
     }
 
+    /**
+     * Leaves the forwarding to a program, which gets the names of the ports as further arguments, and reports READY.
+     * Nodes hand single packets to their links from here on.
+     */
+    public void replaceSwitch(final List<String> program, final Path directory) throws InterruptedException {
+        final List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name + "-sw"));
+        command.addAll(program);
+        for (int node = 1; node <= nodes; node++) {
+            run(node, "ip link set eth0 gso_max_segs 1");
+            setCut(0, node, Cut.SILENT, true);
+            command.add(port(0, node));
+        }
+        ownSwitch = new NodeProcess(0, command, directory);
+        ownSwitch.await("READY", 0);
+    }
+
     /** Connects these to the second switch, where they reach only each other. */
     public void cutOff(final List<Integer> others) {
         others.forEach(node -> connect(node, 1));
@@ -226,6 +243,9 @@ public final class Namespaces implements Hosts {
 
     @Override
     public void close() {
+        if (ownSwitch != null) {
+            ownSwitch.beginToKill();
+        }
         remove();
         try {
             lock.close();

@@ -37,6 +37,9 @@ public final class JGroupsMemberCommand implements Callable<Integer> {
     @Option(names = "--node-id", required = true, description = "Which node.")
     private int nodeId;
 
+    @Option(names = "--tuned", description = "With tcp_nodelay, and a bundler that blocks when it is full.")
+    private boolean isTuned;
+
     @Override
     public Integer call() throws Exception {
         final MemberLoop loop = new MemberLoop(nodeId);
@@ -71,10 +74,17 @@ public final class JGroupsMemberCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static ProtocolStackConfigurator inTotalOrder(final String shipped) throws Exception {
+    private ProtocolStackConfigurator inTotalOrder(final String shipped) throws Exception {
         final ProtocolStackConfigurator configurator = ConfiguratorFactory.getStackConfigurator(shipped);
         final List<ProtocolConfiguration> protocols = configurator.getProtocolStack();
         protocols.removeIf(protocol -> protocol.getProtocolName().equals(STATE_TRANSFER));
+        // Members are frozen while other systems are measured.
+        protocols.stream()
+                .filter(protocol -> protocol.getProtocolName().equals("FD_ALL3"))
+                .forEach(protocol -> protocol.getProperties().put("timeout", "600s"));
+        if (isTuned) {
+            protocols.get(0).getProperties().putAll(Map.of("tcp_nodelay", "true", "bundler.drop_when_full", "false"));
+        }
         for (int i = 0; i < protocols.size(); i++) {
             if (protocols.get(i).getProtocolName().equals(FRAGMENTATION)) {
                 protocols.add(i, new ProtocolConfiguration("SEQUENCER", Map.of()));

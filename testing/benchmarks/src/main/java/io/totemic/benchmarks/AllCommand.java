@@ -1,0 +1,180 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks;
+
+import io.totemic.benchmarks.compare.GroupSections;
+import io.totemic.benchmarks.maps.MapSections;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Section;
+import io.totemic.benchmarks.turns.Timing;
+import io.totemic.systemtests.Build;
+import io.totemic.systemtests.harness.Commands;
+import io.totemic.systemtests.harness.Namespaces;
+import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.Scenario;
+import io.totemic.systemtests.harness.ScenarioFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures all that {@code docs/benchmarks.md} shows. */
+@Command(
+        name = "all",
+        description = "Measures all tables of docs/benchmarks.md, and draws its plot. Needs root, an idle machine,"
+                + " and Debian's corosync, libcpg-dev, gcc, etcd-server and gnuplot-nox.")
+final class AllCommand extends Scenario {
+    private enum Part {
+        OUTAGES,
+        CLIENTS,
+        EMBEDDED,
+        MAPS,
+        DURABLE,
+        DELAYED_CLIENTS,
+        DELAYED_MAPS,
+        LARGE_MAP,
+        BASELINE
+    }
+
+    private static final String PLOT = """
+set terminal svg size 760,380 font 'sans-serif,13' background 'white'
+set output 'latency.svg'
+set logscale xy
+set grid
+set key top left reverse Left
+set xrange [800:34000]
+set xlabel 'messages of 1 KB a second, from three C programs together'
+set ylabel 'milliseconds until the sender has its message'
+set style data linespoints
+plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2 dt 2 pt 4, \
+'' using 1:3 title 'Corosync at its best, p50' lc '#d55e00' lw 2 pt 5, \
+'' using 1:4 title 'Totemic, p99' lc '#0072b2' lw 2 dt 2 pt 6, \
+'' using 1:2:xtic(1) title 'Totemic, p50' lc '#0072b2' lw 2 pt 7
+""";
+
+    @Option(
+            names = "--sections",
+            split = ",",
+            description = "Of ${COMPLETION-CANDIDATES}; by default all, but BASELINE only with --baseline.")
+    private List<Part> parts;
+
+    @Option(
+            names = "--output",
+            defaultValue = "target/benchmarks",
+            description = "Gets the samples and the table of each section; by default ${DEFAULT-VALUE}.")
+    private Path output;
+
+    @Option(names = "--rounds", defaultValue = "3", description = "Turns of each system; by default ${DEFAULT-VALUE}.")
+    private int rounds;
+
+    @Option(
+            names = "--seconds",
+            defaultValue = "1",
+            description = "Of each case in a turn; by default ${DEFAULT-VALUE}.")
+    private double seconds;
+
+    @Option(
+            names = "--warm-up",
+            defaultValue = "30",
+            description = "Seconds of load on JVMs before their first turn; by default ${DEFAULT-VALUE}.")
+    private double warmUpS;
+
+    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build to compare this one with.")
+    private String commit;
+
+    @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
+    private Path builds;
+
+    @Option(names = "--keep", description = "Keep the directories with the logs.")
+    private boolean isKept;
+
+    @Override
+    protected String title() {
+        return "All benchmarks; rates in thousands a second";
+    }
+
+    @Override
+    protected void run() throws Exception {
+        Namespaces.requirePossible();
+        ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
+        final List<Part> chosen = parts != null
+                ? parts
+                : Stream.of(Part.values())
+                        .filter(part -> part != Part.BASELINE || commit != null)
+                        .toList();
+        ScenarioFailure.unless(
+                commit != null || !chosen.contains(Part.BASELINE), "the section BASELINE needs --baseline");
+        Files.createDirectories(output);
+        for (final Part part : chosen) {
+            report().say("section %s", part);
+            try {
+                measure(part);
+            } catch (final ScenarioFailure failure) {
+                // The others are still worth measuring.
+                report().claim(false, "section %s: %s", part, failure.getMessage());
+            }
+        }
+    }
+
+    private void measure(final Part part) throws IOException, InterruptedException {
+        final Timing timing = new Timing(warmUpS, seconds);
+        final RingOptions options = RingOptions.of("--keep=" + isKept);
+        final GroupSections groups = new GroupSections(timing, report(), options);
+        final MapSections maps = new MapSections(timing, report(), options);
+        switch (part) {
+            case OUTAGES ->
+                runCommand(part, Commands.java(Bench.class.getName(), "outages", "--table=" + file(part, ".md")));
+            case CLIENTS -> plot(compare(part, groups.clients()));
+            case EMBEDDED -> compare(part, groups.embedded());
+            case MAPS -> compare(part, maps.inMemory());
+            case DURABLE -> compare(part, maps.durable());
+            case DELAYED_CLIENTS -> compare(part, groups.delayedClients());
+            case DELAYED_MAPS -> compare(part, maps.delayed());
+            case LARGE_MAP ->
+                runCommand(
+                        part,
+                        Commands.java(
+                                "-Xms6g", "-Xmx6g", "-Xmn256m", Bench.class.getName(), "map", "--entries=1000000"));
+            case BASELINE ->
+                compare(
+                        part,
+                        groups.baseline(Build.homeOf(commit, (builds == null ? output : builds).toAbsolutePath())));
+        }
+    }
+
+    private Samples compare(final Part part, final Section section) throws IOException, InterruptedException {
+        final Samples samples = Samples.take(section.entrants(), rounds, file(part, ".tsv"), report());
+        final String table = section.table().apply(samples).toString();
+        Files.writeString(file(part, ".md"), table);
+        System.out.println("\n" + table);
+        return samples;
+    }
+
+    private void runCommand(final Part part, final List<String> command) throws IOException, InterruptedException {
+        final Path log = file(part, ".txt");
+        final int status = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start()
+                .waitFor();
+        System.out.println(Files.readString(log));
+        ScenarioFailure.unless(status == 0, "see " + log);
+    }
+
+    private void plot(final Samples samples) throws IOException, InterruptedException {
+        Files.writeString(output.resolve("latency.txt"), GroupSections.latencyByLoad(samples));
+        Files.writeString(output.resolve("latency.gnuplot"), PLOT);
+        final Commands.Output gnuplot = Commands.run(List.of("gnuplot", "latency.gnuplot"), output);
+        ScenarioFailure.unless(gnuplot.status() == 0, "gnuplot does not draw the plot: " + gnuplot.text());
+    }
+
+    private Path file(final Part part, final String ending) {
+        return output.resolve(part.name().toLowerCase(Locale.ROOT) + ending);
+    }
+}

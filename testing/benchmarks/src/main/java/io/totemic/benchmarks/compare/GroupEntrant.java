@@ -1,0 +1,143 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.compare;
+
+import io.totemic.benchmarks.Median;
+import io.totemic.benchmarks.turns.Entrant;
+import io.totemic.benchmarks.turns.Network;
+import io.totemic.benchmarks.turns.Timing;
+import io.totemic.systemtests.harness.Cluster;
+import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.Namespaces;
+import io.totemic.systemtests.harness.ProcessFigures;
+import io.totemic.systemtests.harness.Report;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/** A group on three nodes. Between their turns JVMs are frozen, and Corosync, which needs no warm-up, is ended. */
+final class GroupEntrant implements Entrant {
+    static final Setting SETTING = new Setting(true, Setting.ETHERNET_MTU_BYTES, LabOptions.NODES);
+    static final String IDLE_PERCENT = "idle, % of a core";
+    static final String RESIDENT_MIB = "resident MiB";
+    static final String START_S = "start, s";
+
+    /** Longer than a case, since processor time is counted in ticks of 10 ms. */
+    private static final int IDLE_CASES = 4;
+
+    /** What all entrants of a section do. */
+    record Plan(Network network, List<MeasuredCase> cases, boolean hasIdleTime, Timing timing, Report report) {}
+
+    private final String name;
+    private final Contender kind;
+    private final Function<Hosts, Cluster> nodes;
+    private final Plan plan;
+    private RingUnderTest ring;
+    private double startS;
+
+    GroupEntrant(final String name, final Contender kind, final Plan plan, final Function<Hosts, Cluster> nodes) {
+        this.name = name;
+        this.kind = kind;
+        this.plan = plan;
+        this.nodes = nodes;
+    }
+
+    static String p50(final MeasuredCase measured) {
+        return measured + ", p50 ms";
+    }
+
+    static String p99(final MeasuredCase measured) {
+        return measured + ", p99 ms";
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public void prepare() throws IOException, InterruptedException {
+        if (!kind.isJvm()) {
+            return;
+        }
+        start();
+        final long endNs = System.nanoTime() + (long) (plan.timing.warmUpS() * 1e9);
+        for (int i = 0; System.nanoTime() - endNs < 0; i++) {
+            measure(plan.cases.get(i % plan.cases.size()));
+        }
+        ring.setFrozen(true);
+    }
+
+    private void start() throws IOException, InterruptedException {
+        final Namespaces hosts = plan.network.open(name);
+        final Cluster cluster = nodes.apply(hosts);
+        final long beganNs = System.nanoTime();
+        ring = new RingUnderTest(kind, SETTING, hosts, cluster);
+        startS = (System.nanoTime() - beganNs) / 1e9;
+    }
+
+    @Override
+    public void takeTurn(final BiConsumer<String, Double> figures) throws IOException, InterruptedException {
+        if (kind.isJvm()) {
+            ring.setFrozen(false);
+            ring.settle();
+            // Not kept: links and timers recover from the freeze.
+            measure(plan.cases.get(0));
+        } else {
+            start();
+        }
+        figures.accept(START_S, startS);
+        for (final MeasuredCase measured : plan.cases) {
+            ring.settle();
+            record(measured, measure(measured), figures);
+        }
+        if (plan.hasIdleTime) {
+            measureIdle(figures);
+        }
+        if (kind.isJvm()) {
+            ring.setFrozen(true);
+        } else {
+            close();
+        }
+    }
+
+    private RunResult measure(final MeasuredCase measured) throws InterruptedException {
+        return new Measurement(ring, plan.timing.seconds(), false).run(measured);
+    }
+
+    private void record(final MeasuredCase measured, final RunResult result, final BiConsumer<String, Double> figures) {
+        if (kind.isTotemic() && !result.isOneOrder()) {
+            plan.report.claim(false, "%s, %s: one order and nothing missing; %s", name, measured, result.note());
+        } else if (!result.note().isEmpty()) {
+            plan.report.say("%s, %s: %s", name, measured, result.note());
+        }
+        figures.accept(measured.toString(), result.messagesPerSecond() / 1e3);
+        if (measured.kind().isLatency()) {
+            figures.accept(p50(measured), result.due().p50() / 1e3);
+            figures.accept(p99(measured), result.due().p99() / 1e3);
+        }
+    }
+
+    private void measureIdle(final BiConsumer<String, Double> figures) throws InterruptedException {
+        final List<List<ProcessFigures>> before = ring.processorTimes();
+        Thread.sleep((long) (IDLE_CASES * plan.timing.seconds() * 1e3));
+        figures.accept(
+                IDLE_PERCENT,
+                Median.of(ring.cpuPercentSince(before), percent -> percent).middle());
+        figures.accept(
+                RESIDENT_MIB,
+                Median.of(ring.daemons(), pid -> ProcessFigures.mebibytes(pid, "VmRSS"))
+                        .middle());
+    }
+
+    @Override
+    public void close() {
+        if (ring != null) {
+            ring.close();
+            ring = null;
+        }
+    }
+}

@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.maps;
+
+import io.totemic.benchmarks.turns.Entrant;
+import io.totemic.benchmarks.turns.Network;
+import io.totemic.benchmarks.turns.RivalTable;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Section;
+import io.totemic.benchmarks.turns.Timing;
+import io.totemic.systemtests.harness.Report;
+import io.totemic.systemtests.harness.RingOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jgroups.protocols.TCP;
+import org.jgroups.protocols.UDP;
+import org.jgroups.protocols.raft.RAFT;
+
+/** The sections of {@code bench all} that call a replicated map. */
+public record MapSections(Timing timing, Report report, RingOptions options) {
+    private static final String TOTEMIC = "Totemic";
+
+    private static final String DEFAULTS = "Totemic, defaults";
+    private static final String TCP = "Raft, TCP";
+    private static final String UDP = "Raft, UDP";
+    private static final List<String> RAFT = List.of(TCP, UDP);
+    private static final int CLIENTS = 64;
+
+    private static final Load WRITES = new Load(Workload.WRITE, Load.Placement.SPREAD, CLIENTS);
+    private static final Load LEADER_WRITES = new Load(Workload.WRITE, Load.Placement.LEADER, CLIENTS);
+    private static final Load SINGLE_WRITES = new Load(Workload.WRITE, Load.Placement.SPREAD, 1);
+    private static final Load READS = new Load(Workload.READ, Load.Placement.SPREAD, CLIENTS);
+    private static final Load LOCAL_READS = new Load(Workload.LOCAL_READ, Load.Placement.SPREAD, CLIENTS);
+    private static final Load MIXED = new Load(Workload.MIXED, Load.Placement.SPREAD, CLIENTS);
+
+    /** Writes and reads of a map in memory. */
+    public Section inMemory() {
+        final MapEntrant.Plan raft =
+                plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES, MIXED, READS, LOCAL_READS);
+        return new Section(
+                List.of(
+                        entrant(
+                                TOTEMIC,
+                                plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES, MIXED, READS),
+                                false),
+                        entrant(TCP, raft, false),
+                        entrant(DEFAULTS, plan(Network.DIRECT, WRITES, READS), false),
+                        entrant(UDP, raft, false)),
+                samples -> writes(samples, "writes")
+                        .rate("leased reads, against linearizable ones", READS.toString())
+                        .rate(
+                                "leased reads, against local ones that may be stale",
+                                READS.toString(),
+                                LOCAL_READS.toString())
+                        .rate("writes and leased reads in turn", MIXED.toString())
+                        .of(samples, DEFAULTS, RAFT)
+                        .rate("a map at its defaults: writes, spread", WRITES.toString())
+                        .rate("the same, linearizable reads", READS.toString()));
+    }
+
+    /** Writes that are answered when a majority has synced them. */
+    public Section durable() {
+        return writesOnly(Network.DIRECT, true, "durable writes");
+    }
+
+    /** Writes in memory over slow links. */
+    public Section delayed() {
+        return writesOnly(Network.DELAYED, false, "map writes");
+    }
+
+    private Section writesOnly(final Network network, final boolean isDurable, final String label) {
+        final MapEntrant.Plan plan = plan(network, WRITES, LEADER_WRITES, SINGLE_WRITES);
+        return new Section(
+                Stream.of(TOTEMIC, TCP, UDP)
+                        .map(name -> entrant(name, plan, isDurable))
+                        .toList(),
+                samples -> writes(samples, label));
+    }
+
+    private static RivalTable writes(final Samples samples, final String label) {
+        return new RivalTable()
+                .of(samples, TOTEMIC, RAFT)
+                .rate(label + ", 64 clients spread", WRITES.toString())
+                .rate("the same, all on the leader", LEADER_WRITES.toString())
+                .rate("the same, one client on a follower", SINGLE_WRITES.toString());
+    }
+
+    private MapEntrant.Plan plan(final Network network, final Load... loads) {
+        return new MapEntrant.Plan(network, List.of(loads), timing, report);
+    }
+
+    private Entrant entrant(final String name, final MapEntrant.Plan plan, final boolean isDurable) {
+        final boolean isRaft = RAFT.contains(name);
+        final List<String> arguments = new ArrayList<>(List.of("--port=" + options.port(), "--durable=" + isDurable));
+        arguments.addAll(
+                isRaft
+                        ? List.of("--udp=" + name.equals(UDP))
+                        : List.of("--leased=" + name.equals(TOTEMIC), "--direct=" + name.equals(TOTEMIC)));
+        return new MapEntrant(
+                name, plan, hosts -> new MapCluster(hosts, isRaft ? "raft" : "totemic", arguments, options.isKept()));
+    }
+}
