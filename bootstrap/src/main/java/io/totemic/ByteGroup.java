@@ -135,6 +135,12 @@ public final class ByteGroup {
         cpg.tell(new Cpg.Fence(self, client));
     }
 
+    /** See {@link Cpg.MulticastOnCredit}. */
+    @InternalApi
+    public void multicastOnCredit(final List<byte[]> payloads, final Runnable receipt) {
+        sends.send(new Cpg.MulticastOnCredit(self, payloads, receipt));
+    }
+
     /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */
     public void consumed(final MemberEvent event) {
         consumed(windowBytesOf(event));

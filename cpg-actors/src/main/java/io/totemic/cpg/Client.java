@@ -24,6 +24,7 @@ final class Client {
     private final CompletableFuture<GroupMember> joined;
     private final List<CompletableFuture<Done>> left = new ArrayList<>(1);
     private final List<Runnable> watchers = new ArrayList<>(0);
+    private final CreditLine onCredit = new CreditLine();
     private List<MemberEvent> unreported = new ArrayList<>();
 
     Client(final Cpg.Join join) {
@@ -35,6 +36,10 @@ final class Client {
     /** The actor whose end is that of the member; null if there is none. */
     ActorRef<?> owner() {
         return owner;
+    }
+
+    CreditLine onCredit() {
+        return onCredit;
     }
 
     CompletableFuture<GroupMember> joined() {

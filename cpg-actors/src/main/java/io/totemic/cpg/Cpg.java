@@ -108,6 +108,17 @@ public final class Cpg {
             ActorRef<SentInOrder> replyTo)
             implements Sending {}
 
+    /**
+     * Agreed messages that wait for capacity instead of being refused, so that their sender needs no reply to keep them
+     * in order. The sender bounds what waits.
+     *
+     * @param receipt run on the ring loop when these and all earlier ones no longer wait
+     */
+    public record MulticastOnCredit(GroupMember member, List<byte[]> payloads, Runnable receipt) implements Sending {}
+
+    /** There is capacity for the messages that a member has sent on credit. */
+    record CapacityReturned(GroupMember member) implements Command {}
+
     /** Multicasts are waiting in {@code line}. */
     record SendsWaiting(SendLine line) implements Command {}
 

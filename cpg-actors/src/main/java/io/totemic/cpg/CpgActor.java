@@ -14,6 +14,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import io.totemic.totem.BarrierCommand;
@@ -102,6 +103,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     return applied();
                 })
                 .onMessage(Cpg.SendsWaiting.class, this::onSends)
+                .onMessage(Cpg.CapacityReturned.class, m -> {
+                    sendWaiting(m.member());
+                    return applied();
+                })
                 .onMessage(Cpg.Consumed.class, m -> {
                     core.onConsumed(m.member(), m.bytes(), time.nowNs(), effects);
                     return applied();
@@ -240,6 +245,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             if (sending instanceof Cpg.Multicast multicast) {
                 send(multicast);
                 i++;
+            } else if (sending instanceof Cpg.MulticastOnCredit batch) {
+                send(batch);
+                i += 1 + batch.payloads().size();
             } else {
                 final Cpg.MulticastInOrder multicasts = (Cpg.MulticastInOrder) sending;
                 send(multicasts);
@@ -277,6 +285,24 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         multicasts.replyTo().tell(new SentInOrder(accepted, refusal));
     }
 
+    private void send(final Cpg.MulticastOnCredit batch) {
+        final Client client = clients.get(batch.member());
+        if (client == null) {
+            batch.receipt().run();
+        } else {
+            client.onCredit().add(batch);
+            sendWaiting(batch.member());
+        }
+    }
+
+    private void sendWaiting(final GroupMember member) {
+        final Client client = clients.get(member);
+        if (client != null) {
+            client.onCredit()
+                    .offerTo(payload -> core.onMulticast(member, SendOptions.AGREED, payload, nextTicket++, effects));
+        }
+    }
+
     private Behavior<ProtocolMessage> onConfiguration(final ServiceEvent.ConfigurationChanged changed) {
         final byte[] joinList = core.onConfiguration(changed.configuration(), time.nowNs(), effects);
         if (changed.configuration() instanceof RegularConfiguration regular) {
@@ -293,7 +319,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             logMembers(changed);
         }
         final Client client = clients.get(effect.member());
-        if (client.add(effect.event())) {
+        if (effect.event() instanceof MemberEvent.FlowControl
+                && !client.onCredit().isEmpty()) {
+            getContext().getSelf().tell(new Cpg.CapacityReturned(effect.member()));
+        } else if (client.add(effect.event())) {
             received.add(client);
         }
     }
@@ -334,6 +363,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         final Client client = clients.remove(effect.member());
         shortcuts.onLeft(effect.member());
         client.watchers().forEach(Runnable::run);
+        client.onCredit().offerTo(payload -> SendResult.NotMember.INSTANCE);
         if (client.owner() != null
                 && clients.values().stream().noneMatch(other -> client.owner().equals(other.owner()))) {
             getContext().unwatch(client.owner());

@@ -27,7 +27,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public final class SendLine {
 
-    /** While single multicasts of this size wait, further ones are refused. Senders of batches wait for each reply. */
+    /** While single multicasts of this size wait, further ones are refused. Senders of batches bound them. */
     static final long WAITING_BYTES_MAX = 32L * 1024 * 1024;
 
     /** About the memory that a multicast needs beside its payload. */
@@ -75,6 +75,8 @@ public final class SendLine {
                 callbacks.execute(() -> multicast.result().complete(SendResult.NotMember.INSTANCE));
             } else if (sending instanceof Cpg.MulticastInOrder batch) {
                 batch.replyTo().tell(new SentInOrder(0, SendResult.NotMember.INSTANCE));
+            } else if (sending instanceof Cpg.MulticastOnCredit batch) {
+                batch.receipt().run();
             }
         }
     }

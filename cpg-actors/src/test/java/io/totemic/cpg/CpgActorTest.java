@@ -35,6 +35,7 @@ import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -253,6 +254,30 @@ class CpgActorTest {
         assertThat(answer.refusal()).isEqualTo(SendResult.TryAgain.INSTANCE);
         assertThat(answer.accepted()).isEqualTo(4);
         assertThat(((HolderCommand.Submit) holder.receiveMessage()).messages()).hasSize(4);
+    }
+
+    @Test
+    void shouldKeepWhatWasSentOnCreditInOrderUntilThereIsCapacity() {
+        wire();
+        final GroupMember member = joined();
+        final byte[] quarter = new byte[(int) CpgSettings.DEFAULT.creditBytes() / 4 - 100];
+        final byte[] small = {1};
+        final List<String> receipts = new ArrayList<>();
+
+        line.send(new Cpg.MulticastOnCredit(member, Collections.nCopies(5, quarter), () -> receipts.add("first")));
+        line.send(new Cpg.MulticastOnCredit(member, List.of(small), () -> receipts.add("second")));
+        actor.run(new Cpg.SendsWaiting(line));
+
+        assertThat(((HolderCommand.Submit) holder.receiveMessage()).messages()).hasSize(4);
+        assertThat(receipts).isEmpty();
+
+        actor.run(new ServiceEvent.CreditReturned(2L * quarter.length));
+        actor.runOne();
+
+        assertThat(((HolderCommand.Submit) holder.receiveMessage()).messages())
+                .extracting(message -> message.body().length)
+                .containsExactly(quarter.length, small.length);
+        assertThat(receipts).containsExactly("first", "second");
     }
 
     /** A member that leaves can send no more, but receives the event of its own leaving. */

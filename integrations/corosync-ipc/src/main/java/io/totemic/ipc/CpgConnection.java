@@ -17,8 +17,6 @@ import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
-import io.totemic.protocol.group.SendOptions;
-import io.totemic.protocol.group.SentInOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -53,6 +51,8 @@ final class CpgConnection extends ClientConnection {
 
     /** Events of the member, in one batch. */
     private record EventsReceived(List<MemberEvent> events) {}
+
+    private record Receipt(long bytes) {}
 
     private record Joined(ByteGroup group) {}
 
@@ -113,8 +113,8 @@ final class CpgConnection extends ClientConnection {
                     reportRing();
                     return serve();
                 })
-                .onMessage(SentInOrder.class, sent -> {
-                    outbox.onSent(sent);
+                .onMessage(Receipt.class, receipt -> {
+                    outbox.onReceipt(receipt.bytes);
                     return serve();
                 })
                 .onMessage(Joined.class, joined -> {
@@ -293,10 +293,12 @@ final class CpgConnection extends ClientConnection {
             task.run();
             serveSoon();
         }
-        final List<byte[]> batch = outbox.next();
+        final Outbox.Batch batch = outbox.next(behindSends != null);
         if (batch != null) {
-            group.multicastInOrder(
-                    batch, SendOptions.AGREED, getContext().getSelf().narrow());
+            final ActorRef<Object> self = getContext().getSelf();
+            group.multicastOnCredit(
+                    batch.messages(),
+                    batch.receiptBytes() == 0 ? () -> {} : () -> self.tell(new Receipt(batch.receiptBytes())));
         }
     }
 
@@ -319,7 +321,7 @@ final class CpgConnection extends ClientConnection {
 
     private void onEvent(final MemberEvent event) {
         if (event instanceof MemberEvent.FlowControl) {
-            outbox.onOpen();
+
             return;
         }
         takenBytes += ByteGroup.windowBytesOf(event);

@@ -337,6 +337,29 @@ class CorosyncClientsTest {
         group.leave();
     }
 
+    @Test
+    void shouldDeliverAStreamInOrderBeforeTheLeaveThatFollowsIt() throws Exception {
+        final int messages = 5_000;
+        try (LocalClient client = connect("cpg")) {
+            client.call(join("stream"));
+            client.event();
+
+            for (int i = 0; i < messages; i++) {
+                client.send(message(String.valueOf(i)));
+            }
+            assertThat(client.call(LocalClient.request(CpgMessages.LEAVE, 160).byteArray())
+                            .getInt(16))
+                    .isEqualTo(1);
+
+            for (int i = 0; i < messages; i++) {
+                final UnsafeBuffer event = client.event();
+                assertThat(event.getStringWithoutLengthAscii(184, event.getInt(160)))
+                        .isEqualTo(String.valueOf(i));
+            }
+            assertThat(client.event().getInt(176)).as("left").isEqualTo(1);
+        }
+    }
+
     /** An access to memory that a client has truncated would crash the JVM. */
     @Test
     void shouldSurviveClientsThatTruncateTheirRings() throws Exception {

@@ -4,89 +4,73 @@
  */
 package io.totemic.ipc.core;
 
-import io.totemic.protocol.group.SendResult;
-import io.totemic.protocol.group.SentInOrder;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 
 /**
- * Messages that a client has sent and the ring has not accepted yet. Only one batch is in flight at a time, so that
- * nothing overtakes a refused message. Meanwhile, the next batch accumulates.
+ * The credit of a client for messages that the ring has not accepted yet. Batches leave without waiting for each other,
+ * and only some ask for a receipt, which returns the credit of all before.
  *
  * <p>Not thread-safe.
  */
 public final class Outbox {
+    /** Without credit, further messages stay in the client's ring until its library reports that it is full. */
+    static final int CREDIT_BYTES = 1024 * 1024;
+
+    /** About the memory that a message needs beside its payload. */
+    static final int MESSAGE_BYTES = 64;
+
+    private static final int RECEIPT_BYTES = CREDIT_BYTES / 4;
 
     /**
-     * When this much is waiting, further messages stay in the client's ring until its library reports that it is full.
+     * Messages to be sent.
+     *
+     * @param receiptBytes for {@link #onReceipt}, when they are accepted; 0 if no receipt is wanted
      */
-    private static final long ENOUGH_BYTES = 1024 * 1024;
+    public record Batch(List<byte[]> messages, long receiptBytes) {}
 
-    private static final int BATCH_MESSAGES = 256;
-    private static final int BATCH_BYTES = 1024 * 1024;
-
-    private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
-    private long bytes;
-    private boolean isOnItsWay;
-    private boolean isRefused;
+    private List<byte[]> messages = new ArrayList<>();
+    private long owedBytes;
+    private long unaskedBytes;
 
     /** Adds a message of the client. */
     public void add(final byte[] message) {
-        messages.addLast(message);
-        bytes += message.length;
+        messages.add(message);
+        owedBytes += message.length + MESSAGE_BYTES;
+        unaskedBytes += message.length + MESSAGE_BYTES;
     }
 
-    /** Whether all messages have been accepted. */
+    /** Whether all messages are known to have been accepted. */
     public boolean isEmpty() {
-        return messages.isEmpty();
+        return owedBytes == 0;
     }
 
     /** Whether the client must wait. */
     public boolean isFull() {
-        return bytes >= ENOUGH_BYTES;
+        return owedBytes >= CREDIT_BYTES;
     }
 
-    /**
-     * The next batch to send. Null if there is none, or if the result of the last one or the end of a refusal is
-     * awaited.
-     */
-    public List<byte[]> next() {
-        if (isOnItsWay || isRefused || messages.isEmpty()) {
+    /** The next batch, or null. {@code isAwaited} says that the client waits until {@link #isEmpty}. */
+    public Batch next(final boolean isAwaited) {
+        final long receiptBytes = isAwaited || unaskedBytes >= RECEIPT_BYTES ? unaskedBytes : 0;
+        if (messages.isEmpty() && receiptBytes == 0) {
             return null;
         }
-        isOnItsWay = true;
-        final List<byte[]> batch = new ArrayList<>(Math.min(messages.size(), BATCH_MESSAGES));
-        int batchBytes = 0;
-        final Iterator<byte[]> each = messages.iterator();
-        while (each.hasNext() && batch.size() < BATCH_MESSAGES && batchBytes < BATCH_BYTES) {
-            final byte[] message = each.next();
-            batch.add(message);
-            batchBytes += message.length;
-        }
+        final Batch batch = new Batch(messages, receiptBytes);
+        messages = new ArrayList<>();
+        unaskedBytes -= receiptBytes;
         return batch;
     }
 
-    /** The result of the last batch. */
-    public void onSent(final SentInOrder sent) {
-        isOnItsWay = false;
-        isRefused = sent.refusal() instanceof SendResult.TryAgain;
-        // A message that was refused permanently is dropped: it would be refused again.
-        final int done = sent.accepted() + (sent.refusal() == null || isRefused ? 0 : 1);
-        for (int i = 0; i < done && !messages.isEmpty(); i++) {
-            bytes -= messages.removeFirst().length;
-        }
+    /** A batch that wanted a receipt was accepted. */
+    public void onReceipt(final long receiptBytes) {
+        owedBytes -= receiptBytes;
     }
 
-    /** Discards all messages, because they can no longer be sent. */
+    /** Discards what can no longer be sent. Receipts that were asked for still come. */
     public void clear() {
         messages.clear();
-        bytes = 0;
-    }
-
-    /** A message that was refused would be accepted now. */
-    public void onOpen() {
-        isRefused = false;
+        owedBytes -= unaskedBytes;
+        unaskedBytes = 0;
     }
 }

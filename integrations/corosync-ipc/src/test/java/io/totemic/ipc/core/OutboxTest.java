@@ -6,63 +6,60 @@ package io.totemic.ipc.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.group.SendResult;
-import io.totemic.protocol.group.SentInOrder;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OutboxTest {
-
     private static final byte[] FIRST = {1};
     private static final byte[] SECOND = {2};
 
     private final Outbox outbox = new Outbox();
 
     @Test
-    void shouldSendWhatGathersWhileABatchIsOnItsWay() {
+    void shouldSendBatchesWithoutWaitingOrAskingForReceipts() {
         outbox.add(FIRST);
-        assertThat(outbox.next()).containsExactly(FIRST);
+        assertThat(outbox.next(false)).isEqualTo(new Outbox.Batch(List.of(FIRST), 0));
         outbox.add(SECOND);
-        assertThat(outbox.next()).isNull();
-
-        outbox.onSent(new SentInOrder(1, null));
-
-        assertThat(outbox.next()).containsExactly(SECOND);
+        assertThat(outbox.next(false)).isEqualTo(new Outbox.Batch(List.of(SECOND), 0));
+        assertThat(outbox.next(false)).isNull();
     }
 
     @Test
-    void shouldSendRefusedMessagesAgainWhenThereIsCapacity() {
+    void shouldAskOnceForAReceiptBeforeTheClientLeaves() {
         outbox.add(FIRST);
-        outbox.add(SECOND);
-        outbox.next();
-        outbox.onSent(new SentInOrder(1, SendResult.TryAgain.INSTANCE));
-        assertThat(outbox.next()).isNull();
+        outbox.next(false);
 
-        outbox.onOpen();
+        final Outbox.Batch last = outbox.next(true);
 
-        assertThat(outbox.next()).containsExactly(SECOND);
+        assertThat(outbox.next(true)).isNull();
+        assertThat(outbox.isEmpty()).isFalse();
+        outbox.onReceipt(last.receiptBytes());
+        assertThat(outbox.isEmpty()).isTrue();
     }
 
     @Test
-    void shouldForgetWhatIsRefusedForGood() {
-        outbox.add(FIRST);
-        outbox.add(SECOND);
-        outbox.next();
-
-        outbox.onSent(new SentInOrder(0, SendResult.NotMember.INSTANCE));
-
-        assertThat(outbox.next()).containsExactly(SECOND);
-    }
-
-    @Test
-    void shouldLeaveTheRestWithTheClientWhenMuchWaits() {
-        assertThat(outbox.isFull()).isFalse();
-        outbox.add(new byte[1024 * 1024]);
+    void shouldBoundEvenEmptyMessages() {
+        for (int i = 0; i < Outbox.CREDIT_BYTES / Outbox.MESSAGE_BYTES; i++) {
+            assertThat(outbox.isFull()).isFalse();
+            outbox.add(new byte[0]);
+        }
         assertThat(outbox.isFull()).isTrue();
 
-        outbox.next();
-        outbox.onSent(new SentInOrder(1, null));
+        outbox.onReceipt(outbox.next(false).receiptBytes());
 
-        assertThat(outbox.isFull()).isFalse();
+        assertThat(outbox.isEmpty()).isTrue();
+    }
+
+    @Test
+    void shouldCountAReceiptThatComesAfterAnEviction() {
+        outbox.add(FIRST);
+        final Outbox.Batch batch = outbox.next(true);
+        outbox.add(SECOND);
+
+        outbox.clear();
+        outbox.onReceipt(batch.receiptBytes());
+
+        assertThat(outbox.next(true)).isNull();
         assertThat(outbox.isEmpty()).isTrue();
     }
 }
