@@ -87,7 +87,7 @@ public final class SharedRing {
 
         private final UnsafeBuffer reading;
         private final UnsafeBuffer writing;
-        private final UnsafeBuffer number = new UnsafeBuffer(ByteBuffer.allocateDirect(WORD));
+        private final UnsafeBuffer number = new UnsafeBuffer(ByteBuffer.allocateDirect(Long.BYTES));
         private SharedRing reader;
         private SharedRing writer;
 
@@ -182,6 +182,8 @@ public final class SharedRing {
             }
             counted = Math.min(waiting, COUNTED_AT_ONCE);
             otherIndex = readHeader(WRITE_INDEX_OFFSET);
+            // The writer moves its index before it completes a message: what was read ahead of the count may be stale.
+            aheadBytes = 0;
             if (!semaphore.add(-counted)) {
                 return BROKEN;
             }
@@ -208,7 +210,9 @@ public final class SharedRing {
 
     /** A number in the header; -1 if the file is too short. */
     private int readHeader(final int offset) {
-        return header.read(offset, scratch.number, 0, WORD) ? scratch.number.getInt(0, NATIVE) : -1;
+        // The kernel may copy less than an aligned long byte by byte, while the other process changes it.
+        final int within = offset % Long.BYTES;
+        return header.read(offset - within, scratch.number, 0, Long.BYTES) ? scratch.number.getInt(within, NATIVE) : -1;
     }
 
     /**

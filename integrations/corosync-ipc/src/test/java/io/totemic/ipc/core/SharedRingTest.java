@@ -60,6 +60,22 @@ class SharedRingTest {
         assertThat(reader.next()).isEqualTo(SharedRing.NONE);
     }
 
+    /** libqb moves its write index, then marks the message as complete, and then counts it. */
+    @Test
+    void shouldNotTrustWhatItReadBeforeItWasCounted() {
+        final int secondMagic = CHUNK_BYTES + 4;
+        write(new byte[] {1});
+        write(new byte[] {2});
+        data.putInt(secondMagic, 0xA110CED0);
+        headerFile.add(-1);
+        assertThat(read()).containsExactly(1);
+
+        data.putInt(secondMagic, 0xA1A1A1A1);
+        headerFile.add(1);
+
+        assertThat(read()).containsExactly(2);
+    }
+
     /** A batch needs only one system call for the semaphore. */
     @Test
     void shouldCountABatchAtOnce() {
