@@ -140,7 +140,14 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
                 runCommand(
                         part,
                         Commands.java(
-                                "-Xms6g", "-Xmx6g", "-Xmn256m", Bench.class.getName(), "map", "--entries=1000000"));
+                                "-XX:-UseSerialGC",
+                                "-XX:+UseG1GC",
+                                "-Xms4g",
+                                "-Xmx4g",
+                                "-Xmn128m",
+                                Bench.class.getName(),
+                                "map",
+                                "--entries=1000000"));
             case BASELINE ->
                 compare(
                         part,

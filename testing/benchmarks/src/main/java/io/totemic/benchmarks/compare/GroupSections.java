@@ -25,6 +25,7 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
     private static final List<String> COROSYNC =
             List.of("default", "large window", "normal priority", "normal priority, large window");
     private static final List<String> JGROUPS = List.of("JGroups, default", "JGroups, tuned");
+    private static final List<String> DEFAULT_TOKEN = List.of("token: 3000", "token_coefficient: 650");
     private static final List<String> LARGE_WINDOW = List.of("window_size: 300", "max_messages: 100");
 
     private static final MeasuredCase SMALL = flood(64);
@@ -113,11 +114,17 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
 
     private CorosyncNodes corosync(final Hosts hosts, final List<String> lines) {
         CorosyncPackages.require();
-        return new CorosyncNodes(hosts, GroupEntrant.SETTING, options.isKept(), "knet", lines, true);
+        return new CorosyncNodes(
+                hosts,
+                GroupEntrant.SETTING,
+                options.isKept(),
+                "knet",
+                Stream.concat(DEFAULT_TOKEN.stream(), lines.stream()).toList(),
+                true);
     }
 
     private TotemicMembers members(final Hosts hosts) {
-        return new TotemicMembers(hosts, GroupEntrant.SETTING, options, List.of(), "thread");
+        return new TotemicMembers(hosts, GroupEntrant.SETTING, options, DEFAULT_TOKEN, "thread");
     }
 
     private JGroupsMembers jgroups(final Hosts hosts) {

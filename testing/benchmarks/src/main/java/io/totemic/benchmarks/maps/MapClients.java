@@ -32,6 +32,7 @@ final class MapClients {
 
     private static final int FIRST_NUMBER = 4;
     private static final long LIMIT_S = 40;
+    private static final long POLL_MS = 20;
 
     private final MeasuredMap map;
     private final Registers registers;
@@ -49,11 +50,23 @@ final class MapClients {
         Child.obey(words -> {
             switch (words[0]) {
                 case "RUN" -> run(words);
+                case "AWAIT" -> awaitService();
                 case "VERIFY" -> Child.report("VERIFIED " + verify());
                 case "ROLE" -> Child.report("LEADS " + isLeader.getAsBoolean());
                 default -> throw Child.unknown(words);
             }
         });
+    }
+
+    private void awaitService() throws InterruptedException {
+        while (map.put("probe", new byte[1])
+                .handle((written, failure) -> failure != null)
+                .toCompletableFuture()
+                .completeOnTimeout(true, 1, TimeUnit.SECONDS)
+                .join()) {
+            Thread.sleep(POLL_MS);
+        }
+        Child.report("SERVING");
     }
 
     private void run(final String[] words) throws Exception {

@@ -75,6 +75,14 @@ final class MapCluster extends Cluster {
         for (final NodeProcess member : processes()) {
             member.await("READY", 0, LIMIT_S);
         }
+        awaitService();
+    }
+
+    /** Waits until each node has confirmed a write. */
+    void awaitService() throws InterruptedException {
+        for (final NodeProcess member : processes()) {
+            member.ask("AWAIT", "SERVING");
+        }
     }
 
     /** Has the clients call for so long. After writes, each node reads every key. */

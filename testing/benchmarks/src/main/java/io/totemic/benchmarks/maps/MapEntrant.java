@@ -55,6 +55,7 @@ final class MapEntrant implements Entrant {
     @Override
     public void takeTurn(final BiConsumer<String, Double> figures) throws InterruptedException {
         cluster.setFrozen(false);
+        cluster.awaitService();
         // Not kept: links and timers recover from the freeze.
         measure(plan.loads.get(0));
         for (final Load load : plan.loads) {

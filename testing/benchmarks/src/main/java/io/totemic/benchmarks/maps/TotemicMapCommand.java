@@ -41,7 +41,7 @@ public final class TotemicMapCommand implements Callable<Integer> {
         final MapSettings<String, byte[]> settings = isLeased ? plain.withLeasedReads() : plain;
         final ReplicatedMap<String, byte[]> map =
                 ReplicatedMap.open(Totemic.get(system), "measured", options.isDurable ? settings.durable() : settings);
-        map.read().toCompletableFuture().join();
+
         final MeasuredMap measured = new MeasuredMap() {
             @Override
             public CompletionStage<?> put(final String key, final byte[] value) {

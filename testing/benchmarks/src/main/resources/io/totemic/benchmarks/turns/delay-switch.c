@@ -91,7 +91,7 @@ int main(int argc, char **argv) {
         /* While packets keep coming it looks once a tick, so that it does not interrupt their sender for each. */
         int64_t wait_ns = next > before ? TICK_NS : line[first % SLOTS].due_ns - now_ns();
         struct timespec wait = {0, wait_ns > 0 ? wait_ns : 0};
-        ppoll(watched, next > before ? 1 : 2, first < next ? &wait : NULL, NULL);
+        ppoll(watched, next > before ? 1 : 2, next > before || first < next ? &wait : NULL, NULL);
     }
     return 0;
 }
