@@ -49,11 +49,8 @@ final class LockHistory implements History {
     /** Enough for each client to hold its last lock, one after another. */
     private static final Duration LAST_FOR_NODE = Duration.ofSeconds(15);
 
-    /**
-     * Less than twice the time for consensus: the others need it once for a ring without the paused node, and the
-     * takeover delay allows for it once more.
-     */
-    private static final int SHORT_PAUSE_MAX_MS = 2_300;
+    /** Less than the takeover delay, which is the sum of token timeout and consensus timeout. */
+    private static final int SHORT_PAUSE_MAX_MS = 2_150;
 
     private static final int LONG_PAUSE_MAX_MS = 6_000;
 

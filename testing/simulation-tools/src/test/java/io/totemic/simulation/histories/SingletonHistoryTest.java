@@ -27,8 +27,11 @@ final class SingletonHistoryTest {
 
     private static final Duration A_WHILE = Duration.ofSeconds(15);
 
-    /** Longer than the token timeout and the time for consensus, after which the others continue. */
-    private static final Duration PAUSE = Duration.ofMillis(2_600);
+    /** Longer than the silence after which the others continue, and within the margin. */
+    private static final Duration PAUSE = Duration.ofMillis(1_200);
+
+    private static final Seeds WATCHING =
+            Seeds.ofNodes(3).totem("totemic.silence", "400").count(5);
 
     private static final Duration HAND_OVER_MAX = Duration.ofMillis(20);
 
@@ -93,18 +96,23 @@ final class SingletonHistoryTest {
 
     @Test
     void shouldNotRunTwiceWhenItsNodePausesForLongerThanItTakesToLoseIt() {
-        Seeds.ofNodes(3).count(5).check(cluster -> assertThat(mostAtOnce(cluster, null))
+        WATCHING.check(cluster -> assertThat(mostAtOnce(cluster, null, PAUSE)).isEqualTo(1));
+    }
+
+    @Test
+    void shouldNotRunTwiceWhenItsNodeIsCutOffAndPausesForTheTakeoverDelay() {
+        Seeds.ofNodes(3).count(5).check(cluster -> assertThat(mostAtOnce(cluster, null, Duration.ofMillis(2_200)))
                 .isEqualTo(1));
     }
 
     /** This shows that the delay is what keeps the instances apart. */
     @Test
     void shouldRunTwiceForAMomentWithoutTheHandOverDelay() {
-        Seeds.ofNodes(3).count(5).check(cluster -> assertThat(mostAtOnce(cluster, Duration.ZERO))
-                .isEqualTo(2));
+        WATCHING.check(
+                cluster -> assertThat(mostAtOnce(cluster, Duration.ZERO, PAUSE)).isEqualTo(2));
     }
 
-    private static int mostAtOnce(final SimulatedCluster cluster, final Duration handOverDelay) {
+    private static int mostAtOnce(final SimulatedCluster cluster, final Duration handOverDelay, final Duration pause) {
         final TreeSet<NodeId> running = new TreeSet<>();
         final AtomicInteger most = new AtomicInteger();
         cluster.spawnOnEach("singleton", node -> {
@@ -125,7 +133,7 @@ final class SingletonHistoryTest {
         cluster.start().awaitOneRing().runUntil(() -> running.size() == 1, A_WHILE);
 
         final NodeId lost = running.first();
-        cluster.pause(lost.value(), PAUSE).runFor(A_WHILE);
+        cluster.partition(cluster.all().minus(lost)).pause(lost.value(), pause).runFor(A_WHILE);
         assertThat(running).hasSize(1).doesNotContain(lost);
         return most.get();
     }
