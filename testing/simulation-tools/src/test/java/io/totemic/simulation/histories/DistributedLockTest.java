@@ -26,7 +26,6 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
-import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -91,7 +90,7 @@ final class DistributedLockTest {
         assertThat(second.last()).isInstanceOf(Granted.class);
     }
 
-    @SimulatedTest(nodes = 3)
+    @SimulatedTest(nodes = 3, totem = "totemic.silence: 400")
     void shouldWaitForAHolderThatMayStillAct(final SimulatedCluster cluster) {
         final PerNode<Command> locks = locks(cluster);
         final Probe<Event> first = cluster.probe(Event.class);
@@ -101,8 +100,7 @@ final class DistributedLockTest {
         locks.tell(2, new Acquire(second.ref()));
         cluster.runFor(A_WHILE);
 
-        cluster.crash(1);
-        cluster.runFor(Duration.ofSeconds(3));
+        cluster.crash(1).runFor(Duration.ofMillis(1_300)).expectMembers(cluster.up(), 2, 3);
 
         assertThat(second.received()).isEmpty();
         second.await(1, A_WHILE);
@@ -115,11 +113,9 @@ final class DistributedLockTest {
         locks.tell(1, new Acquire(owner.ref()));
         owner.await(1, A_WHILE);
 
-        cluster.crash(3);
-        owner.await(3, A_WHILE);
+        cluster.crash(3).awaitOneRing().runFor(A_WHILE);
 
-        final Event granted = owner.received().get(0);
-        assertThat(owner.received()).isEqualTo(List.of(granted, new Suspended(), granted));
+        assertThat(owner.received()).singleElement().isInstanceOf(Granted.class);
     }
 
     /** The ring changes five times, but nobody else can have had the lock. */

@@ -54,7 +54,7 @@ final class LeavingHolderTest {
         cluster.await(over, A_WHILE);
     }
 
-    @SimulatedTest(seeds = 2)
+    @SimulatedTest(seeds = 2, totem = "totemic.silence: 400")
     void shouldNotCountAsEndedIfAHolderRemains(final SimulatedCluster cluster) {
         hold(cluster);
         cluster.await(cluster.totemic(1).leave(), A_WHILE.multipliedBy(3));

@@ -172,7 +172,7 @@ final class LockTableTest {
     }
 
     /** Only what the lost node had is waited for. */
-    @SimulatedTest(nodes = 3, seeds = 4)
+    @SimulatedTest(nodes = 3, seeds = 4, totem = "totemic.silence: 400")
     void shouldGrantOtherLocksWhileThoseOfALostNodeWait(final SimulatedCluster cluster) {
         final PerNode<Command> tables = tables(cluster);
         acquire(cluster, tables, 1, "lost", EXCLUSIVE);
