@@ -58,19 +58,18 @@ final class DurableFaults {
         }
     }
 
-    /** Replicas that have got differently far replay a few entries, and then read them from their files. */
+    /** A writer that was cut off replays a few entries, and then reads them from its file. */
     private void blackoutAfterCatchingUp() {
         cluster.awaitOneRing()
                 .degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(SLOW_LINK_NS, 0))
                 .runFor(Duration.ofMillis(INTERVAL_MAX_MS));
-        final NodeSet early = SimulatedCluster.nodes(some(1).get(0));
-        cluster.cut(cluster.all(), early)
-                .cut(early, cluster.all())
-                .runFor(Duration.ofNanos(SLOW_LINK_NS * cluster.all().size()));
-        cluster.partition(cluster.all().asList().stream().map(NodeSet::of).toArray(NodeSet[]::new))
-                .runFor(APART);
+        final List<Integer> nodes = some(cluster.all().size());
+        final NodeSet writer = SimulatedCluster.nodes(nodes.get(0));
+        // The token still reaches it, so it gives its commands a place that nobody else learns of.
+        cluster.cut(writer, cluster.all()).runFor(Duration.ofNanos(SLOW_LINK_NS * nodes.size()));
+        cluster.partition(writer, cluster.all().minus(writer)).runFor(APART);
         cluster.heal().awaitOneRing().runFor(CAUGHT_UP);
-        blackout();
+        nodes.forEach(cluster::crash);
         startAll();
     }
 
