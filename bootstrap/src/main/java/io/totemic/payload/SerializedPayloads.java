@@ -169,7 +169,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     private Optional<String> lossOf(final T message, final byte[] payload) {
-        if (payload[0] == SERIALIZED && (message instanceof Number || message instanceof byte[])) {
+        if (payload[0] == SERIALIZED
+                && (message instanceof Number || message instanceof byte[] || isPlainText(message))) {
             return Optional.empty();
         }
         Optional<String> difference;
@@ -185,6 +186,19 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         return difference.map(found -> message instanceof String
                 ? "the string has half of a surrogate pair, which cannot be sent"
                 : message.getClass().getName() + " would not be read as it was written: " + found + REMEDY);
+    }
+
+    /** UTF-8 loses only halves of surrogate pairs. */
+    private static boolean isPlainText(final Object message) {
+        if (!(message instanceof String text)) {
+            return false;
+        }
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private byte[] write(final ObjectWriter by, final T message) {

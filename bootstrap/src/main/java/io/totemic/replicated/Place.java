@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import java.util.Comparator;
 import java.util.HexFormat;
 
 /**
@@ -20,12 +19,9 @@ public record Place(long life, long index) implements Comparable<Place> {
     /** Before all commands. */
     public static final Place NONE = new Place(0, 0);
 
-    private static final Comparator<Place> ORDER =
-            Comparator.comparing(Place::life, Long::compareUnsigned).thenComparing(Place::index, Long::compareUnsigned);
-
     @Override
     public int compareTo(final Place other) {
-        return ORDER.compare(this, other);
+        return life == other.life ? Long.compareUnsigned(index, other.index) : Long.compareUnsigned(life, other.life);
     }
 
     /** 32 hexadecimal digits that sort as places do: a fencing token for one column, such as {@code CHAR(32)}. */

@@ -158,9 +158,9 @@ final class RepeatableMachine<S, C, R>
                         out.writeLong(entry.getKey().life());
                         out.writeLong(entry.getKey().index());
                         out.writeLong(entry.getValue().heardAt());
-                        out.writeInt(entry.getValue().answers().size());
-                        for (final Map.Entry<Long, R> answer :
-                                entry.getValue().answers().entrySet()) {
+                        final Map<Long, R> answers = entry.getValue().answers().toMap();
+                        out.writeInt(answers.size());
+                        for (final Map.Entry<Long, R> answer : answers.entrySet()) {
                             out.writeLong(answer.getKey());
                             put(out, results.encode(answer.getValue()));
                         }
@@ -186,7 +186,7 @@ final class RepeatableMachine<S, C, R>
                         for (int left = buffer.getInt(); left > 0; left--) {
                             answers.put(buffer.getLong(), results.decode(take(buffer, buffer.getInt())));
                         }
-                        sessions.put(client, new Sessions.Session<>(heardAt, TreePMap.from(answers)));
+                        sessions.put(client, new Sessions.Session<>(heardAt, Answers.of(TreePMap.from(answers))));
                     }
                     return new Remembered<>(state, new Sessions<>(TreePMap.from(sessions), commands));
                 } catch (final BufferUnderflowException e) {

@@ -48,8 +48,10 @@ final class ReplicaReport {
 
     /** A node whose disk fails is not ready: a rolling update must not take another one away. */
     void onWriteOver(final String trouble) {
-        diskTrouble = trouble;
-        updateReadiness();
+        if (!trouble.equals(diskTrouble) || core.standing() != Standing.SERVING) {
+            diskTrouble = trouble;
+            updateReadiness();
+        }
     }
 
     /** Whether the ring is quorate, but not primary as this replica needs it. */

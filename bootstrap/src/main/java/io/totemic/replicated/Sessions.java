@@ -29,7 +29,7 @@ record Sessions<R>(TreePMap<Place, Session<R>> sessions, long commands) {
      * @param heardAt value of {@code commands} when the client was last heard from
      * @param answers by the numbers of its commands, without those that the client has received
      */
-    record Session<R>(long heardAt, TreePMap<Long, R> answers) {}
+    record Session<R>(long heardAt, Answers<R> answers) {}
 
     /** Without clients. */
     static <R> Sessions<R> none() {
@@ -38,7 +38,7 @@ record Sessions<R>(TreePMap<Place, Session<R>> sessions, long commands) {
 
     /** A copy with one more client. */
     Sessions<R> begin(final Place client) {
-        return with(client, TreePMap.empty());
+        return with(client, Answers.of(TreePMap.empty()));
     }
 
     /** Whether the client is remembered. */
@@ -59,14 +59,11 @@ record Sessions<R>(TreePMap<Place, Session<R>> sessions, long commands) {
      */
     Sessions<R> with(final Place client, final long number, final long heardBelow, final R answer) {
         final Session<R> before = sessions.get(client);
-        TreePMap<Long, R> answers = before == null ? TreePMap.empty() : before.answers();
-        if (!answers.isEmpty() && answers.firstKey() < heardBelow) {
-            answers = answers.tailMap(heardBelow);
-        }
-        return with(client, answers.plus(number, answer));
+        final Answers<R> answers = before == null ? Answers.of(TreePMap.empty()) : before.answers();
+        return with(client, answers.with(number, heardBelow, answer));
     }
 
-    private Sessions<R> with(final Place client, final TreePMap<Long, R> answers) {
+    private Sessions<R> with(final Place client, final Answers<R> answers) {
         TreePMap<Place, Session<R>> all = sessions.plus(client, new Session<>(commands + 1, answers));
         if (all.size() > CLIENTS_MAX) {
             all = all.minus(Collections.min(all.entrySet(), Comparator.comparingLong(entry -> entry.getValue()

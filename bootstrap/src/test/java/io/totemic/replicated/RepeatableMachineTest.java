@@ -71,7 +71,7 @@ final class RepeatableMachineTest {
             apply(new Numbered<>(client, number, number, false, "a"));
         }
 
-        assertThat(state.answered().sessions().get(client).answers()).containsOnlyKeys(10L);
+        assertThat(state.answered().sessions().get(client).answers().toMap()).containsOnlyKeys(10L);
     }
 
     @Test

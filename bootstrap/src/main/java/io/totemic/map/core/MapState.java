@@ -135,6 +135,9 @@ public final class MapState {
     public Outcome write(final MapCommand.Write write, final GroupMember writer, final Place version) {
         final List<Change> changes = write.changes();
         for (int i = 0; i < changes.size(); i++) {
+            if (changes.get(i).condition().kind() == Condition.Kind.ANY) {
+                continue;
+            }
             final Stored current = entries.get(changes.get(i).key());
             if (!changes.get(i).condition().holdsFor(current)) {
                 return new Outcome(this, new MapResult.Unmet(i, current));
