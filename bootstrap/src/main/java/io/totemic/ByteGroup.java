@@ -8,7 +8,6 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
 import io.totemic.node.NodeRequests;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.GroupMember;
@@ -16,13 +15,11 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
-import io.totemic.protocol.message.GroupNote;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -108,22 +105,6 @@ public final class ByteGroup {
         Objects.requireNonNull(replyTo, "replyTo");
         payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
         sends.send(new Cpg.MulticastInOrder(self, options, hint, payloads, replyTo));
-    }
-
-    /** Sends a {@link GroupNote} to the members on other nodes, if the ring has the capability for that. */
-    @InternalApi
-    public void sendNote(final byte[] content) {
-        if (content.length > GroupNote.CONTENT_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "a note has " + content.length + " bytes, must have at most " + GroupNote.CONTENT_BYTES_MAX);
-        }
-        cpg.tell(new Cpg.SendNote(self, content));
-    }
-
-    /** Sets what receives notes. It runs on the ring loop, and must only pass them on. */
-    @InternalApi
-    public void listenToNotes(final BiConsumer<NodeId, byte[]> listener) {
-        cpg.tell(new Cpg.ListenToNotes(self, listener));
     }
 
     /**

@@ -294,7 +294,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         barrier.tell(new BarrierCommand.Wire(holderCommands, Map.copyOf(events)));
         votequorum.tell(new VoteQuorum.Wire(barrier, holderCommands));
         cpg.tell(new Cpg.Wire(barrier, holderCommands));
-        cpg.tell(new Cpg.WireShortcuts(trackerCommands, publisher::sendNote));
+        cpg.tell(new Cpg.WireTracker(trackerCommands));
         reload.tell(new Reloading.Wire(barrier, holderCommands));
         keys.ifPresent(actor -> actor.wire(barrier, holderCommands));
 
@@ -306,8 +306,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 membership,
                 trackerCommands,
                 holderCommands,
-                votequorum.narrow(),
-                note -> cpg.tell(new Cpg.NoteReceived(note)));
+                votequorum.narrow());
         runtime.lateTurnNs().accept(settings.lateTurnNs());
         runtime.attach().accept(new NodeDuty(frames, failStop, runtime.probe()));
         votequorum.tell(

@@ -5,34 +5,25 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.NoteReceived;
-import io.totemic.replicated.ReplicatedStateMachine.ReportDue;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.core.Entry;
 import io.totemic.replicated.core.ReplicaMessage;
-import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** A replica's use of its group: its messages, its notes, and the acknowledgement of events. */
+/** A replica's use of its group: its messages, and the acknowledgement of events. */
 final class GroupLine<S, C, R> {
 
     /** Each acknowledgement wakes the ring loop. */
     private static final int CONSUMED_AT_ONCE = 16;
 
-    private static final Duration REPORT_REPEATED_AFTER = Duration.ofMillis(10);
-
-    private final TimerScheduler<Command<S, C, R>> timers;
     private final ByteGroup group;
     private final Usage usage;
     private final int windowBytes;
@@ -42,47 +33,27 @@ final class GroupLine<S, C, R> {
 
     GroupLine(
             final ActorContext<Command<S, C, R>> context,
-            final TimerScheduler<Command<S, C, R>> timers,
             final ByteGroup group,
             final Usage usage,
             final int windowBytes) {
-        this.timers = timers;
+
         this.group = group;
         this.usage = usage;
         this.windowBytes = windowBytes;
         sendResults = context.messageAdapter(
                 SentInOrder.class,
                 sent -> new Sent<>(sent.refusal() == null ? SendResult.Accepted.INSTANCE : sent.refusal()));
-        final ActorRef<Command<S, C, R>> self = context.getSelf();
-        group.listenToNotes((sender, content) -> self.tell(new NoteReceived<>(sender, content)));
     }
 
-    void multicast(final ReplicaMessage message, final boolean isDurable, final Capabilities ofRing) {
+    void multicast(final ReplicaMessage message, final boolean isDurable) {
+        final boolean isAnsweredAtDelivery = message instanceof ReplicaMessage.Requests requests
+                && (!isDurable || requests.entries().stream().allMatch(Entry::isRead));
         // A future would be completed by a third thread.
         group.multicastInOrder(
                 List.of(message.encode()),
                 SendOptions.of(message.guarantee()),
-                hintFor(message, isDurable, ofRing),
+                usage == Usage.CALLS && isAnsweredAtDelivery ? TokenHint.SENDER_CONTINUES : TokenHint.NONE,
                 sendResults);
-    }
-
-    private TokenHint hintFor(final ReplicaMessage message, final boolean isDurable, final Capabilities ofRing) {
-        final boolean awaitsDisks = message instanceof ReplicaMessage.Requests requests
-                ? isDurable && !requests.entries().stream().allMatch(Entry::isRead)
-                : message instanceof ReplicaMessage.Stored;
-        if (awaitsDisks) {
-            return ofRing.has(Capability.GROUP_NOTES) ? TokenHint.DISKS_SYNC : TokenHint.NONE;
-        }
-        return message instanceof ReplicaMessage.Requests && usage == Usage.CALLS
-                ? TokenHint.SENDER_CONTINUES
-                : TokenHint.NONE;
-    }
-
-    void sendNote(final ReplicaMessage.Stored report) {
-        group.sendNote(report.encode());
-        if (!timers.isTimerActive(ReportDue.class)) {
-            timers.startSingleTimer(ReportDue.class, new ReportDue<>(), REPORT_REPEATED_AFTER);
-        }
     }
 
     void onConsumed(final MemberEvent event) {

@@ -25,11 +25,9 @@ import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.LeasesDue;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
 import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
-import io.totemic.replicated.ReplicatedStateMachine.NoteReceived;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
-import io.totemic.replicated.ReplicatedStateMachine.ReportDue;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.SnapshotStep;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -113,7 +111,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.machine = machine;
         this.settings = settings;
         this.resources = resources;
-        line = new GroupLine<>(context, timers, group, usage, settings.windowBytes());
+        line = new GroupLine<>(context, group, usage, settings.windowBytes());
         final Replicas replicas = resources.replicas();
         lives = replicas.lives();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
@@ -250,10 +248,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
-        } else if (message instanceof NoteReceived<S, C, R> note) {
-            core.onNote(note.sender(), note.content(), effects);
-        } else if (message instanceof ReportDue<S, C, R>) {
-            core.onReportDue(effects);
+
         } else if (message instanceof LeasesDue<S, C, R> due) {
             reads.awaitEarlierLeases(due.round(), effects);
         } else if (message instanceof ChangeOver<S, C, R> over) {
@@ -421,12 +416,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void multicast(final ReplicaEffect.Multicast effect) {
-        line.multicast(effect.message(), clients.isDurable(), capabilities);
-    }
-
-    @Override
-    public void sendNote(final ReplicaEffect.SendNote effect) {
-        line.sendNote(effect.report());
+        line.multicast(effect.message(), clients.isDurable());
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.WholeSteps;
 import io.totemic.payload.SerializedPayloads;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.ReadFence;
@@ -133,10 +132,6 @@ public final class ReplicatedStateMachine {
     record Fenced<S, C, R>(CallRead<S, C, R> call, Optional<ReadFence> fence) implements Command<S, C, R> {}
 
     record LeasesDue<S, C, R>(Round round) implements Command<S, C, R> {}
-
-    record NoteReceived<S, C, R>(NodeId sender, byte[] content) implements Command<S, C, R> {}
-
-    record ReportDue<S, C, R>() implements Command<S, C, R> {}
 
     record Joined<S, C, R>(ByteGroup group, QuorumLease lease) implements Command<S, C, R> {}
 

@@ -20,7 +20,6 @@ import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.NotJoined;
-import io.totemic.replicated.ReplicatedStateMachine.NoteReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Observe;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
@@ -193,7 +192,6 @@ final class StartingReplica<S, C, R> {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>
                 || message instanceof Sent<S, C, R>
-                || message instanceof NoteReceived<S, C, R>
                 || message instanceof QuorumChanged<S, C, R>) {
             // Begun before a supervisor restarted this actor.
             return Behaviors.same();

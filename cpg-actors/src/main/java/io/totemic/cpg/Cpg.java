@@ -6,7 +6,6 @@ package io.totemic.cpg;
 
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.cpg.core.Subscription;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.TokenHint;
@@ -16,7 +15,6 @@ import io.totemic.protocol.group.MemberListener;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.TrackerCommand;
@@ -24,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -149,26 +146,13 @@ public final class Cpg {
     /** Run {@code action} on the ring loop when the member has left, before any other node can act on that. */
     public record WatchMember(GroupMember member, Runnable action) implements Command {}
 
-    /** What happens beside the order; see {@link Shortcuts}. */
-    public sealed interface Shortcut extends Command {}
-
-    /** Follows {@link Wire}: where fences begin, and what sends a note to a node. */
-    public record WireShortcuts(ActorRef<TrackerCommand> tracker, BiConsumer<NodeId, GroupNote> notes)
-            implements Shortcut {}
-
-    /** Send a note to the other nodes of the ring. */
-    public record SendNote(GroupMember member, byte[] content) implements Shortcut {}
-
-    /** A note from the network. */
-    public record NoteReceived(GroupNote note) implements Shortcut {}
-
-    /** Call the listener on the ring loop with the notes for this member, and the nodes that have sent them. */
-    public record ListenToNotes(GroupMember member, BiConsumer<NodeId, byte[]> listener) implements Shortcut {}
+    /** Follows {@link Wire}: where fences begin. */
+    public record WireTracker(ActorRef<TrackerCommand> tracker) implements Command {}
 
     /** Call the client on the ring loop when the member has been handed all that this node has received so far. */
-    public record Fence(GroupMember member, Consumer<Optional<ReadFence>> client) implements Shortcut {}
+    public record Fence(GroupMember member, Consumer<Optional<ReadFence>> client) implements Command {}
 
-    record FencePassed(Fence request, Optional<ReadFence> fence) implements Shortcut {}
+    record FencePassed(Fence request, Optional<ReadFence> fence) implements Command {}
 
     record OwnerEnded(ActorRef<?> owner) implements Command {}
 

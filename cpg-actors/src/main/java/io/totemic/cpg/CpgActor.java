@@ -19,6 +19,7 @@ import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
+import io.totemic.totem.TrackerCommand;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -54,7 +56,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     private final RingTime time;
     private final ClosedGroups core;
-    private final Shortcuts shortcuts;
+
     private final Effects<CpgEffect> effects = new Effects<>();
     private final TreeMap<GroupMember, Client> clients = new TreeMap<>();
     private final Map<Long, CompletableFuture<SendResult>> tickets = new HashMap<>();
@@ -67,6 +69,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     private long nextTicket;
     private ActorRef<BarrierCommand> barrier;
     private ActorRef<HolderCommand> holder;
+    private ActorRef<TrackerCommand> tracker;
     private ActorRef<Done> closed;
     private MemberEvent lastLogged;
 
@@ -90,7 +93,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             final Executor callbacks) {
         super(context);
         this.core = core;
-        shortcuts = new Shortcuts(core, context.getSelf().narrow());
+
         this.time = time;
         completions = new Completions(callbacks);
     }
@@ -111,8 +114,14 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     core.onConsumed(m.member(), m.bytes(), time.nowNs(), effects);
                     return applied();
                 })
-                .onMessage(Cpg.Shortcut.class, m -> {
-                    shortcuts.on(m);
+                .onMessage(Cpg.Fence.class, m -> {
+                    final ActorRef<ProtocolMessage> self = getContext().getSelf();
+                    tracker.tell(new TrackerCommand.Fence(fence -> self.tell(new Cpg.FencePassed(m, fence))));
+                    return this;
+                })
+                .onMessage(Cpg.FencePassed.class, m -> {
+                    final boolean isUpToDate = core.isUpToDate(m.request().member());
+                    m.request().client().accept(isUpToDate ? m.fence() : Optional.empty());
                     return this;
                 })
                 .onMessage(Cpg.AwaitCapacity.class, m -> {
@@ -176,6 +185,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                 .onMessage(Cpg.GetCounters.class, m -> {
                     completions.add(m.counters(), core.counters());
                     return applied();
+                })
+                .onMessage(Cpg.WireTracker.class, m -> {
+                    tracker = m.tracker();
+                    return this;
                 })
                 .onMessage(Cpg.Wire.class, m -> {
                     barrier = m.barrier();
@@ -361,7 +374,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     @Override
     public void completeLeave(final CpgEffect.CompleteLeave effect) {
         final Client client = clients.remove(effect.member());
-        shortcuts.onLeft(effect.member());
+
         client.watchers().forEach(Runnable::run);
         client.onCredit().offerTo(payload -> SendResult.NotMember.INSTANCE);
         if (client.owner() != null

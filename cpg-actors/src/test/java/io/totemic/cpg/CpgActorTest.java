@@ -26,7 +26,6 @@ import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.TrackerCommand;
@@ -89,10 +88,7 @@ class CpgActorTest {
                 Cpg.Join.of("g", listener.getRef(), 0, new CompletableFuture<>()),
                 new Cpg.SendsWaiting(line),
                 new Cpg.MemberFailed(new GroupMember(OTHER, 9)),
-                new Cpg.WireShortcuts(TestInbox.<TrackerCommand>create().getRef(), (node, note) -> {}),
-                new Cpg.SendNote(member, new byte[1]),
-                new Cpg.NoteReceived(new GroupNote(OTHER, RING, 1, new byte[1])),
-                new Cpg.ListenToNotes(member, (node, content) -> {}),
+                new Cpg.WireTracker(TestInbox.<TrackerCommand>create().getRef()),
                 new Cpg.Fence(member, fence -> {}),
                 new Cpg.FencePassed(new Cpg.Fence(member, fence -> {}), Optional.empty()),
                 new Cpg.Consumed(member, 1),
@@ -113,11 +109,9 @@ class CpgActorTest {
                 new ServiceEvent.CreditReturned(1)));
         assertThat(messages.stream().map(Object::getClass).toList())
                 .as("an example of each message")
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.of(Cpg.Command.class, ServiceEvent.class, Cpg.Shortcut.class)
-                                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
-                                .filter(Class::isRecord)
-                                .toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.of(Cpg.Command.class, ServiceEvent.class)
+                        .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                        .toList());
 
         for (final ProtocolMessage message : messages) {
             actor.run(message);
@@ -125,22 +119,6 @@ class CpgActorTest {
         }
         actor.run(new Stranger());
         assertThat(actor.returnedBehavior()).as("not its message").isEqualTo(Behaviors.unhandled());
-    }
-
-    @Test
-    void shouldPassNotesOfTheSameGroupAndRingOnly() {
-        wire();
-        final List<Byte> notes = new ArrayList<>();
-        actor.run(new Cpg.ListenToNotes(joined(), (node, content) -> notes.add(content[0])));
-        deliver(OTHER, CpgMessage.join(1, "g"));
-        deliver(OTHER, CpgMessage.join(2, "other"));
-
-        for (byte member = 1; member <= 3; member++) {
-            actor.run(new Cpg.NoteReceived(new GroupNote(OTHER, RING, member, new byte[] {member})));
-        }
-        actor.run(new Cpg.NoteReceived(new GroupNote(OTHER, new RingId(OTHER, 400), 1, new byte[] {4})));
-
-        assertThat(notes).containsExactly((byte) 1);
     }
 
     @Test

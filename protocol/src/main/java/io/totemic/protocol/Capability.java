@@ -65,10 +65,7 @@ public enum Capability {
     KEPT_LIFETIMES(15),
 
     /** A replica that lags behind receives the entries that it has missed, instead of the whole state. */
-    LOG_TAILS(16),
-
-    /** Members of a group send each other notes without the token; durable replicas report their disks so. */
-    GROUP_NOTES(17);
+    LOG_TAILS(16);
 
     private final int number;
 

@@ -38,10 +38,6 @@ final class Durability {
     private int replicas;
     private ReplicaSet set = ReplicaSet.NONE;
     private long confirmedIndex;
-
-    /** The last index that enough disks have; 0 if there is none, or no durable state is in force. */
-    private long storedIndex;
-
     private boolean isLifeNoted;
 
     /** {@code recovered} is null for a replica that stores nothing. */
@@ -95,7 +91,6 @@ final class Durability {
         begun = version;
         replicas = durableReplicas;
         set = nodes;
-        storedIndex = indexOfMajority();
     }
 
     /** What is not confirmed by now may or may not be part of the next state. */
@@ -106,7 +101,6 @@ final class Durability {
         begun = null;
         stored.clear();
         confirmedIndex = 0;
-        storedIndex = 0;
         isLifeNoted = false;
     }
 
@@ -122,14 +116,11 @@ final class Durability {
     /** This node has stored the entries of the current round up to {@code index}. */
     void onStored(final NodeId node, final long index) {
         stored.merge(node, index, Math::max);
-        if (begun != null && index > storedIndex) {
-            storedIndex = indexOfMajority();
-        }
     }
 
-    /** Confirms what a majority has stored, as far as it was applied here. */
-    void confirm(final long appliedIndex, final Effects<ReplicaEffect> out) {
-        final long index = Math.min(appliedIndex, storedIndex);
+    /** Confirms what a majority has stored. */
+    void confirm(final Effects<ReplicaEffect> out) {
+        final long index = begun == null ? 0 : indexOfMajority();
         if (index == 0) {
             return;
         }
@@ -146,6 +137,7 @@ final class Durability {
         }
     }
 
+    /** The last index that enough disks have; 0 if there is none. */
     private long indexOfMajority() {
         final List<NodeId> furthestFirst = new ArrayList<>(stored.keySet());
         furthestFirst.sort(Comparator.comparing(stored::get, Comparator.reverseOrder()));

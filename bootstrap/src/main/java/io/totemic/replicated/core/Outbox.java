@@ -26,7 +26,6 @@ final class Outbox {
     private final ArrayDeque<Entry> waiting = new ArrayDeque<>();
     private int waitingBytes;
     private ReplicaMessage handedOver;
-    private ReplicaMessage.Stored unrepeated;
     private boolean isStale;
     private boolean isRefused;
     private boolean isCapacityReported;
@@ -42,23 +41,6 @@ final class Outbox {
             protocol.removeLast();
         }
         protocol.addLast(message);
-    }
-
-    /** Sends a report of the disk: in order, or as a note that {@link #repeatReport} repeats in order. */
-    void report(final ReplicaMessage.Stored stored, final boolean isDirect, final Effects<ReplicaEffect> out) {
-        unrepeated = stored;
-        if (isDirect) {
-            out.add(new ReplicaEffect.SendNote(stored));
-        } else {
-            repeatReport();
-        }
-    }
-
-    void repeatReport() {
-        if (unrepeated != null) {
-            add(unrepeated);
-            unrepeated = null;
-        }
     }
 
     /** Adds a request; false if too many are waiting. */
@@ -84,7 +66,6 @@ final class Outbox {
     /** Discards what was to be sent in earlier rounds. */
     void forgetRounds() {
         protocol.clear();
-        unrepeated = null;
         isStale = handedOver != null && !(handedOver instanceof ReplicaMessage.Requests);
     }
 

@@ -8,7 +8,6 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
@@ -302,20 +301,6 @@ public final class Replica {
             rounds.onMessage(sender, message, delivered.position(), out);
         }
         proceed(out);
-    }
-
-    /** A note of a member on that node has arrived. */
-    public void onNote(final NodeId node, final byte[] content, final Effects<ReplicaEffect> out) {
-        if (ReplicaMessage.decode(content) instanceof ReplicaMessage.Stored stored) {
-            rounds.onReport(node, stored, out);
-            proceed(out);
-        }
-    }
-
-    /** See {@link ReplicaEffect.SendNote}. */
-    public void onReportDue(final Effects<ReplicaEffect> out) {
-        outbox.repeatReport();
-        send(out);
     }
 
     /** See {@link ReplicaEffect.AwaitEarlierLeases}. */

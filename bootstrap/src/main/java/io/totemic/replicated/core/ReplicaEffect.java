@@ -9,7 +9,6 @@ import io.totemic.protocol.ClusterId;
 /** What a {@link Replica} wants done. Effects must be applied in their order. */
 public sealed interface ReplicaEffect
         permits StateEffect,
-                ReplicaEffect.SendNote,
                 ReplicaEffect.AwaitEarlierLeases,
                 ReplicaEffect.Multicast,
                 ReplicaEffect.Refuse,
@@ -100,14 +99,6 @@ public sealed interface ReplicaEffect
         }
     }
 
-    /** Send this report without the token. It may be lost, so call {@link Replica#onReportDue} soon. */
-    record SendNote(ReplicaMessage.Stored report) implements ReplicaEffect {
-        @Override
-        public void applyTo(final Handler handler) {
-            handler.sendNote(this);
-        }
-    }
-
     /** Why a request was not executed. */
     enum Refusal {
         /** Not executed, and will not be: too many bytes are already waiting. */
@@ -137,8 +128,6 @@ public sealed interface ReplicaEffect
         void storeLife(StoreLife effect);
 
         void awaitEarlierLeases(AwaitEarlierLeases effect);
-
-        void sendNote(SendNote effect);
 
         void depart(Depart effect);
 

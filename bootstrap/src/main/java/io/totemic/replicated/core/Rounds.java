@@ -8,7 +8,6 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -232,10 +231,10 @@ final class Rounds {
             final Effects<ReplicaEffect> out) {
         if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
-            // Reports may have overtaken these entries.
-            durability.confirm(version.index(), out);
-        } else if (message instanceof ReplicaMessage.Stored stored) {
-            onReport(sender.node(), stored, out);
+
+        } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
+            durability.onStored(sender.node(), stored.index());
+            confirm(out);
         } else if (message instanceof ReplicaMessage.Open open) {
             onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
         } else if (message instanceof ReplicaMessage.Tell tell) {
@@ -352,7 +351,7 @@ final class Rounds {
     }
 
     private void confirm(final Effects<ReplicaEffect> out) {
-        durability.confirm(version.index(), out);
+        durability.confirm(out);
         // In memory, all members have the messages of a round that is decided in a regular configuration.
         final boolean isKnownToEnough = durability.isDurable() ? durability.isReady() : !ring.isTransitional();
         if (isServed() && isKnownToEnough && custody.completeChange()) {
@@ -491,18 +490,9 @@ final class Rounds {
 
     void onStored(final Version stored, final Effects<ReplicaEffect> out) {
         if (durability.onStoredHere(stored)) {
-            // Only in the regular configuration does an index stand for the same entry everywhere.
-            final boolean isDirect = ring.has(Capability.GROUP_NOTES) && !ring.isTransitional();
-            outbox.report(new ReplicaMessage.Stored(agreement.round(), stored.index()), isDirect, out);
+            outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
         }
         confirm(out);
-    }
-
-    void onReport(final NodeId node, final ReplicaMessage.Stored stored, final Effects<ReplicaEffect> out) {
-        if (isCurrent(stored.round())) {
-            durability.onStored(node, stored.index());
-            confirm(out);
-        }
     }
 
     void onLifeStored(final long life) {

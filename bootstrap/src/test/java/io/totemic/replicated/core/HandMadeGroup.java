@@ -272,11 +272,6 @@ final class HandMadeGroup {
         }
 
         @Override
-        public void sendNote(final ReplicaEffect.SendNote effect) {
-            throw new AssertionError("no setting asks for " + effect);
-        }
-
-        @Override
         public void depart(final ReplicaEffect.Depart effect) {
             hasDeparted = true;
         }

@@ -524,22 +524,10 @@ public final class ClosedGroups {
 
     // Queries.
 
-    /** The last configuration that members were told of; null before the first. */
-    public GroupConfiguration configuration() {
-        return configuration;
-    }
-
     /** Whether the member is on this node, and has been handed all events of its group. */
     public boolean isUpToDate(final GroupMember member) {
         final LocalMember local = locals.find(member);
         return local != null && !local.subscription.isClosed() && local.subscription.backlogBytes() == 0;
-    }
-
-    /** The members on this node of the group of that member. */
-    public List<GroupMember> receiversOf(final NodeId node, final int number) {
-        return routes.of(node, number).receivers().stream()
-                .map(local -> local.member)
-                .toList();
     }
 
     /** All groups by name, each with its members in ascending order. */

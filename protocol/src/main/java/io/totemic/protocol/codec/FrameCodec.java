@@ -6,7 +6,6 @@ package io.totemic.protocol.codec;
 
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.CommitToken;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
@@ -49,9 +48,6 @@ public final class FrameCodec {
         if (message instanceof Nodelist nodelist) {
             return NodelistCodec.encode(nodelist, buffer, offset);
         }
-        if (message instanceof GroupNote note) {
-            return GroupNoteCodec.encode(note, buffer, offset);
-        }
         if (message instanceof Pulse pulse) {
             return PulseCodec.encode(pulse, buffer, offset);
         }
@@ -76,7 +72,6 @@ public final class FrameCodec {
             case FrameLayout.TYPE_TOKEN_HOLD_CANCEL -> TokenHoldCancelCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_NODELIST -> NodelistCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_PULSE -> PulseCodec.decode(buffer, offset, order);
-            case FrameLayout.TYPE_GROUP_NOTE -> GroupNoteCodec.decode(buffer, offset, order);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

@@ -10,7 +10,6 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -39,8 +38,7 @@ final class TotemMessages {
                 commitTokens(),
                 holdCancels(),
                 nodelists(),
-                pulses(),
-                notes());
+                pulses());
     }
 
     static Arbitrary<NodeId> nodes() {
@@ -121,15 +119,6 @@ final class TotemMessages {
         return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
                 .as((sender, proc, failed, ringSeq, capabilities) ->
                         new Join(sender, proc.minus(sender), failed.plus(sender), ringSeq, true, capabilities));
-    }
-
-    static Arbitrary<GroupNote> notes() {
-        return Combinators.combine(
-                        nodes(),
-                        ringIds(),
-                        Arbitraries.integers(),
-                        Arbitraries.bytes().array(byte[].class).ofMaxSize(GroupNote.CONTENT_BYTES_MAX))
-                .as(GroupNote::new);
     }
 
     static Arbitrary<Pulse> pulses() {

@@ -10,7 +10,6 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.RegularMessageCodec;
 import io.totemic.protocol.message.CommitToken;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -58,7 +57,6 @@ final class ExampleFrames {
                 empty,
                 empty.filled(entries),
                 new TokenHoldCancel(THREE, RING),
-                new GroupNote(THREE, RING, 2, new byte[] {7, 8}),
                 new Pulse(ONE, 5, 6, new Pulse.Question(4, 900, 1000), Pulse.Suspects.NONE, List.of()),
                 new Pulse(
                         THREE,

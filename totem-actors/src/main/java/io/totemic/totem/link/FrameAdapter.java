@@ -9,7 +9,6 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.KnownIds;
 import io.totemic.protocol.message.CommitToken;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -51,7 +49,6 @@ public final class FrameAdapter implements LoopDuty {
     private final ActorRef<TrackerCommand> tracker;
     private final ActorRef<HolderCommand> holder;
     private final ActorRef<PeerSignal> lease;
-    private final Consumer<GroupNote> notes;
 
     private KnownIds known;
     private final Links.Receiver receiver = this::onFrame;
@@ -72,8 +69,7 @@ public final class FrameAdapter implements LoopDuty {
             final ActorRef<MembershipActor.Command> membership,
             final ActorRef<TrackerCommand> tracker,
             final ActorRef<HolderCommand> holder,
-            final ActorRef<PeerSignal> lease,
-            final Consumer<GroupNote> notes) {
+            final ActorRef<PeerSignal> lease) {
         this.links = links;
         this.publisher = publisher;
         this.intake = intake;
@@ -84,7 +80,6 @@ public final class FrameAdapter implements LoopDuty {
         this.tracker = tracker;
         this.holder = holder;
         this.lease = lease;
-        this.notes = notes;
     }
 
     /** The configuration was reloaded: replaces the nodelist. */
@@ -192,8 +187,6 @@ public final class FrameAdapter implements LoopDuty {
         } else if (message instanceof MergeDetect mergeDetect) {
             publisher.counts().onReceived(FrameCounts.Kind.MERGE_DETECT);
             membership.tell(new MembershipActor.MergeDetectReceived(mergeDetect));
-        } else if (message instanceof GroupNote note) {
-            notes.accept(note);
         } else if (message instanceof Pulse pulse) {
             lease.tell(new PeerSignal.PulseReceived(pulse));
         } else if (message instanceof Nodelist nodelist) {

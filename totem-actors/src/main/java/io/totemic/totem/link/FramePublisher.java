@@ -14,7 +14,6 @@ import io.totemic.protocol.codec.FrameStreams;
 import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.codec.HandshakeCodec;
 import io.totemic.protocol.message.CommitToken;
-import io.totemic.protocol.message.GroupNote;
 import io.totemic.protocol.message.Handshake;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.KeyState;
@@ -134,11 +133,6 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     /** Sends a pulse to one other node. */
     public void sendPulse(final NodeId target, final Pulse pulse) {
         sendControl(target, pulse);
-    }
-
-    /** Sends a note to one other node. */
-    public void sendNote(final NodeId target, final GroupNote note) {
-        sendControl(target, note);
     }
 
     private void sendControl(final NodeId target, final TotemMessage message) {
