@@ -321,7 +321,7 @@ public final class Replicas {
         snapshotThreads = threads;
     }
 
-    /** Empty for the threads that may block in the actor system of the replica. */
+    /** Empty for {@code totemic.snapshot-dispatcher}. */
     @InternalApi
     public Optional<Executor> snapshotThreads() {
         return Optional.ofNullable(snapshotThreads);

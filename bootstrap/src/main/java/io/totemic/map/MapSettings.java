@@ -146,7 +146,8 @@ public final class MapSettings<K, V> {
 
     /**
      * A copy for a map that answers {@link ReplicatedMap#get} and {@link ReplicatedMap#read} without a message while
-     * its node has the quorum lease. It takes effect when all nodes are set so.
+     * its node has the quorum lease. That needs this setting on all nodes. As soon as one has it, the map serves only
+     * where locks do, and after a restart waits for the leases of absent nodes, also with its writes.
      *
      * <p>Reads remain linearizable <b>as long as the rates of the nodes' monotonic clocks differ by at most a
      * tenth</b>. After a clock has stood still, as it may while a virtual machine is paused, a read can be stale.

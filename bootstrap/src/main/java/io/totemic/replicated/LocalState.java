@@ -4,11 +4,15 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.protocol.Effects;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.core.LogEntry;
+import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.StateEffect;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The state of one replica: applies the effects on it, and passes each step to the file and to the clients.
@@ -20,6 +24,9 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     /** About the memory that a waiting effect needs beside its command. */
     private static final int EFFECT_BYTES = 128;
+
+    /** A replica takes part in no round while it replays, so after this time it asks for a snapshot. */
+    private static final long REPLAY_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final StateMachine<S, C, R> machine;
     private final ReplicationSettings<S, C> settings;
@@ -160,13 +167,27 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         return dueReplay != null;
     }
 
-    /** Applies the missed entries. If the state machine throws, nothing has changed. */
-    void runReplay() {
+    /** Applies all missed entries or none, and tells the core. */
+    void runReplay(final Replica core, final LongSupplier nowNs, final Effects<ReplicaEffect> out) {
         final StateEffect.Replay replay = dueReplay;
         dueReplay = null;
         S next = replay.isFromCheckpoint() ? checkpoint : state;
+        final long beganNs = nowNs.getAsLong();
         for (final LogEntry entry : replay.entries()) {
-            next = LogReplay.after(entry, next, machine, settings.commands());
+            if (nowNs.getAsLong() - beganNs > REPLAY_MAX_NS && core.onReplayFailed(out)) {
+                report.onReplaySlow();
+                return;
+            }
+            try {
+                next = LogReplay.after(entry, next, machine, settings.commands());
+            } catch (final Exception | LinkageError | AssertionError | StackOverflowError e) {
+                // Otherwise a durable replica would meet the same command at each start.
+                if (!core.onReplayFailed(out)) {
+                    throw e;
+                }
+                report.onReplayFailed(e);
+                return;
+            }
         }
         if (replay.isFromCheckpoint()) {
             replace(next);
@@ -175,6 +196,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             replay.entries().forEach(this::store);
         }
         report.onReplayed(replay.entries());
+        core.onReplayed(out);
     }
 
     @Override

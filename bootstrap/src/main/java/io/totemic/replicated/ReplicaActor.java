@@ -10,6 +10,7 @@ import io.totemic.Replicas;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
@@ -65,6 +66,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final GroupLine<S, C, R> line;
     private final LeasedReads<S, C, R> reads;
     private final Usage usage;
+    private final QuorumLease lease;
     private final LifeStore lives;
     private final StartingReplica.Resources resources;
     private final StateMachine<S, C, R> machine;
@@ -108,6 +110,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.timers = timers;
         group = joined.group();
         this.usage = usage;
+        lease = joined.lease();
         this.machine = machine;
         this.settings = settings;
         this.resources = resources;
@@ -150,8 +153,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         snapshots = new Snapshots<>(
                 settings,
-                replicas.snapshotThreads()
-                        .orElseGet(() -> context.getSystem().dispatchers().lookup(DispatcherSelector.blocking())),
+                replicas.snapshotThreads().orElseGet(() -> context.getSystem()
+                        .dispatchers()
+                        .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
         local = new LocalState<>(machine, settings, clients, snapshots, report, log);
         handOver = new HandOver<>(
@@ -159,7 +163,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver(),
                 report);
         admission = new Admission<>(self, settings, core, clients, this);
-        reads = new LeasedReads<>(self, timers, group, joined.lease(), core, admission);
+        reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.
         needsPrimary = newLife == NewLife.WHEN_QUORATE || usage == Usage.LEASED_READS;
         gate = new PrimaryGate(replicas);
@@ -363,7 +367,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void applyEffects() {
         effects.drainTo(effect -> effect.applyTo(this));
         if (local.isReplayDue()) {
-            replay();
+            local.runReplay(core, lease::nowNs, effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
         final long stateBytes = snapshots.estimatedBytes(local.state());
@@ -380,20 +384,6 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             hasChanged = false;
             publish();
         }
-    }
-
-    private void replay() {
-        try {
-            local.runReplay();
-        } catch (final RuntimeException | LinkageError | AssertionError e) {
-            // Otherwise a durable replica would meet the same command at each start.
-            if (!core.onReplayFailed(effects)) {
-                throw e;
-            }
-            report.onReplayFailed(e);
-            return;
-        }
-        core.onReplayed(effects);
     }
 
     private View<S> view() {

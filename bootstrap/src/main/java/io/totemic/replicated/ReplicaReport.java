@@ -167,6 +167,10 @@ final class ReplicaReport {
         REPLICA.info("{}: received the {} steps that it had missed, {} bytes", group, entries.size(), bytes);
     }
 
+    void onReplaySlow() {
+        REPLICA.info("{}: the commands that it had missed take too long, so it asks for a snapshot", group);
+    }
+
     void onReplayFailed(final Throwable failure) {
         REPLICA.warn("{}: a command that it had missed fails here, so it asks for a snapshot", group, failure);
     }

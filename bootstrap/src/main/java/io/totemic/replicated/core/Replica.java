@@ -337,7 +337,7 @@ public final class Replica {
     }
 
     /**
-     * The state machine has failed at one of them. Returns whether a snapshot follows; if not, the replica must end.
+     * They fail, or take too long. Returns whether a snapshot follows; if not, the replica must finish them or end.
      */
     public boolean onReplayFailed(final Effects<ReplicaEffect> out) {
         final boolean isAsked = rounds.askForSnapshot();

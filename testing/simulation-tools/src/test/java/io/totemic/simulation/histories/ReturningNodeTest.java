@@ -6,14 +6,24 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.PayloadCodec;
 import io.totemic.Replicas;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.StateMachine;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
+import java.io.IOException;
 import java.time.Duration;
+import org.agrona.LangUtil;
 
 /** A node that has missed a few writes of a large map receives only those. */
 final class ReturningNodeTest {
@@ -81,6 +91,51 @@ final class ReturningNodeTest {
         cluster.runFor(Duration.ofSeconds(1)).crash(1).crash(2).crash(3).start();
 
         assertThat(cluster.await(on(3).read(), A_WHILE).startingWith("missed/")).hasSize(MISSED);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldTakeASnapshotIfAMissedCommandThrowsACheckedException(final SimulatedCluster simulated) {
+        assertSnapshotIfReplay(simulated, () -> LangUtil.rethrowUnchecked(new IOException("of a later release")));
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldTakeASnapshotIfMissedCommandsTakeTooLong(final SimulatedCluster simulated) {
+        assertSnapshotIfReplay(simulated, () -> simulated.act(new Action.JumpClock(NodeId.of(3), 600_000_000)));
+    }
+
+    private static void assertSnapshotIfReplay(final SimulatedCluster cluster, final Runnable onThird) {
+        final PerNode<ReplicatedStateMachine.Command<byte[], byte[], Integer>> replicas = cluster.spawnOnEach(
+                "replica",
+                node -> ReplicatedStateMachine.create(
+                        node,
+                        "it",
+                        new Register(node.self().value() == 3 ? onThird : () -> {}),
+                        ReplicationSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES)));
+        cluster.start().awaitOneRing().runFor(Duration.ofSeconds(1));
+        cluster.partition(SimulatedCluster.nodes(1, 2)).runFor(Duration.ofSeconds(4));
+        for (int i = 0; i < MISSED; i++) {
+            replicas.tell(1, ReplicatedStateMachine.execute(new byte[7], answer -> {}));
+        }
+
+        cluster.runFor(Duration.ofSeconds(1))
+                .heal()
+                .runUntil("node 3 serves", cluster.totemic(3).replicas()::areServing, A_WHILE);
+
+        assertThat(cluster.totemic(3).replicas().lastCatchUp("it")).contains(new Replicas.CaughtUp(true, 7));
+    }
+
+    private record Register(Runnable onCommand) implements StateMachine<byte[], byte[], Integer> {
+        @Override
+        public byte[] initialState() {
+            return new byte[0];
+        }
+
+        @Override
+        public Applied<byte[], Integer> apply(
+                final byte[] state, final byte[] command, final GroupMember sender, final Place place) {
+            onCommand.run();
+            return new Applied<>(command, 0);
+        }
     }
 
     private void open(final SimulatedCluster simulated, final MapSettings<String, byte[]> settings) {
