@@ -13,8 +13,5 @@ public enum TokenHint {
      * Only the sender waits for this safe message, and its delivery there is likely to cause the next one. The other
      * nodes may deliver it up to half a millisecond later.
      */
-    SENDER_CONTINUES,
-
-    /** All nodes write this message to their disks, and report that without the token. */
-    DISKS_SYNC
+    SENDER_CONTINUES
 }

@@ -8,8 +8,6 @@ import io.totemic.protocol.TokenHint;
 
 /** Decides by the {@link TokenHint}s of the last sender whether it keeps a token on which it has nothing to send. */
 final class HintWatch {
-    /** After so many rotations without progress, all members have delivered everything. */
-    static final int QUIET_ROTATIONS = 2;
 
     /** The token waits for a writer with this score: a prompt message adds one, and a late one takes one off. */
     static final int PROMPT_SCORE = 3;
@@ -38,16 +36,12 @@ final class HintWatch {
     }
 
     /** The token shows that all members have all frames. Returns whether to keep it. */
-    boolean onAllReceived(final int quietRotations, final long nowNs) {
+    boolean onAllReceived(final long nowNs) {
         final boolean isNews = !isSafe;
         if (isNews) {
             isSafe = true;
             safeSinceNs = nowNs;
         }
-        return switch (hint) {
-            case NONE -> false;
-            case SENDER_CONTINUES -> isNews && score >= PROMPT_SCORE;
-            case DISKS_SYNC -> quietRotations >= QUIET_ROTATIONS;
-        };
+        return isNews && hint == TokenHint.SENDER_CONTINUES && score >= PROMPT_SCORE;
     }
 }

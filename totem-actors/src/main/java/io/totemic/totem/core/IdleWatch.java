@@ -53,11 +53,6 @@ final class IdleWatch {
         return true;
     }
 
-    /** Rotations since the last progress, or since a node asked for the token. */
-    int quietRotations() {
-        return unchangedVisits;
-    }
-
     /** A node has something to send. */
     void reset(final long nowNs) {
         unchangedVisits = 0;

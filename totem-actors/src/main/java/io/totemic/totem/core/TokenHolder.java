@@ -11,7 +11,6 @@ import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
-import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.TokenHoldCancel;
@@ -232,18 +231,6 @@ public final class TokenHolder {
         }
         messages.forEach(sendQueue::add);
         wakeRing(nowNs, out);
-        if (mayRestElsewhere() && messages.stream().anyMatch(message -> message.hint() == TokenHint.DISKS_SYNC)) {
-            ring.isTokenAskedFor = true;
-            askForToken(out);
-        }
-    }
-
-    private boolean mayRestElsewhere() {
-        return ring != null
-                && ring.isSynchronised
-                && !ring.isTokenAskedFor
-                && !ring.isLastSender
-                && ring.idleWatch.quietRotations() >= HintWatch.QUIET_ROTATIONS;
     }
 
     /**

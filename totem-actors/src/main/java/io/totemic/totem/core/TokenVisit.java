@@ -44,8 +44,7 @@ final class TokenVisit {
         noteArrival();
         final boolean isToBeHeld = isToBeHeld();
         final boolean isAlone = ring.isLastSender && isUndisturbed();
-        final boolean isHinted =
-                token.aru() == token.seq() && ring.hintWatch.onAllReceived(ring.idleWatch.quietRotations(), nowNs);
+        final boolean isHinted = token.aru() == token.seq() && ring.hintWatch.onAllReceived(nowNs);
         final int backlog = backlogFrames();
         final List<RegularMessage> originated = originate(
                 ring.flowControl.allowed(token, backlog) - arrival.retransmitted(), backlog, arrival.retransmitted());

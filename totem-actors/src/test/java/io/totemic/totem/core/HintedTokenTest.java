@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** Node 2 of three sends safe messages with a {@link TokenHint}. */
 final class HintedTokenTest {
     private static final String PASSED = "token to 3";
-    private static final String ASKED = "hold cancel on " + HolderDriver.RING;
 
     private final HolderDriver node = HolderDriver.installed(2);
     private int seq;
@@ -71,25 +70,6 @@ final class HintedTokenTest {
             assertThat(visit()).containsExactly(PASSED);
             node.after(LoneSenderWatch.LONGEST_NS + 1);
         }
-    }
-
-    @Test
-    void shouldRestWhileDisksSyncUntilAnotherNodeAsks() {
-        write(TokenHint.DISKS_SYNC);
-
-        assertThat(visit()).containsExactly(PASSED);
-        assertThat(visit()).containsExactly(PASSED);
-        assertThat(visit()).isEmpty();
-        assertThat(node.after(LoneSenderWatch.LONGEST_NS)).containsExactly(PASSED);
-        assertThat(visit()).isEmpty();
-        assertThat(node.holdCancel(HolderDriver.RING)).containsExactly(PASSED);
-    }
-
-    @Test
-    void shouldAskOnceForATokenThatMayRestElsewhere() {
-        assertThat(node.submit(TokenHint.NONE)).isEmpty();
-        assertThat(node.submit(TokenHint.DISKS_SYNC)).containsExactly(ASKED);
-        assertThat(node.submit(TokenHint.DISKS_SYNC)).isEmpty();
     }
 
     private void warmUp(final TokenHint hint) {

@@ -2,7 +2,7 @@
 # Copyright 2026 the Totemic authors.
 # SPDX-License-Identifier: Apache-2.0
 #
-# One node of Corosync or Totemic and one client of it, in the network and mount namespaces that `ip netns exec` has made:
+# One node of Corosync or Totemic and one client of it, in the namespaces that `ip netns exec` has made:
 #     corosync-node.sh DIRECTORY MEMBER DAEMON...
 # DIRECTORY holds corosync.conf and authkey, MEMBER is the client. The daemon sees empty directories of its own where it
 # keeps its state. Ends with the client, which ends with its standard input; both are killed if this script is.

@@ -56,6 +56,22 @@ final class RotationsTest {
         assertHops(5, 8, moment -> handOver(tables, 3, moment));
     }
 
+    @SimulatedTest(seeds = 2)
+    void shouldAnswerALoneWriterOnceInEachRotation(final SimulatedCluster simulated) {
+        final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
+                "map", node -> ReplicatedMap.create(node, "it", MapSettings.of(String.class, String.class)));
+        start(simulated);
+        final ReplicatedMap<String, String> map = ReplicatedMap.of(maps.on(2));
+        final int writes = 50;
+
+        // The first few take two rotations.
+        assertThat(hops(0, () -> writeInTurn(map, writes))).isBetween(3L * writes, 4L * writes);
+    }
+
+    private static CompletionStage<?> writeInTurn(final ReplicatedMap<String, String> map, final int writes) {
+        return writes == 1 ? map.put("a", "b") : map.put("a", "b").thenCompose(written -> writeInTurn(map, writes - 1));
+    }
+
     private void start(final SimulatedCluster simulated) {
         cluster = simulated.start().awaitOneRing();
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(HOP.toNanos(), 0))
