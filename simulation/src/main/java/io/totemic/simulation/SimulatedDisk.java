@@ -227,16 +227,19 @@ final class SimulatedDisk {
             };
         }
 
-        /** The file with the lives of state machines. */
+        /** The file with the lives of state machines. Like the real one, it shows a change before that is written. */
         LifeStore lives() {
             return new LifeStore() {
+                private final TreeMap<String, Life> changed = new TreeMap<>();
+
                 @Override
                 public Life load(final String group) {
-                    return lives.getOrDefault(group, Life.NONE);
+                    return changed.getOrDefault(group, lives.getOrDefault(group, Life.NONE));
                 }
 
                 @Override
                 public void store(final String group, final Life life, final Runnable onStored) {
+                    changed.put(group, life);
                     scheduling.schedule(tookNs(), () -> {
                         if (!isClosed) {
                             lives.put(group, life);
