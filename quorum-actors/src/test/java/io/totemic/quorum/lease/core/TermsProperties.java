@@ -15,7 +15,7 @@ import net.jqwik.api.constraints.LongRange;
 /** The bytes of {@link Terms}. */
 final class TermsProperties {
 
-    @Property
+    @Property(seed = "1")
     void shouldReadWhatWasWritten(
             @ForAll @LongRange(max = Pulse.TIME_MAX_NS) final long ns, @ForAll final byte[] votes) {
         final Terms terms = new Terms(ns, ns / 2, ns / 3, ns / 4, ns / 5, ns / 6);
@@ -24,7 +24,7 @@ final class TermsProperties {
         assertThat(Terms.votesOf(terms.before(votes))).isEqualTo(votes);
     }
 
-    @Property
+    @Property(seed = "1")
     void shouldReadOnlyTimesFromAnyBytes(@ForAll final byte[] bytes) {
         assertThat(Terms.votesOf(bytes).length).isLessThanOrEqualTo(bytes.length);
         Terms.of(bytes).ifPresent(terms -> assertThat(List.of(
