@@ -177,8 +177,12 @@ final class LockTableTest {
         final PerNode<Command> tables = tables(cluster);
         acquire(cluster, tables, 1, "lost", EXCLUSIVE);
         cluster.runFor(A_WHILE).partition(nodes(1), nodes(2, 3)).awaitRing(A_WHILE, 2, 3);
-        final Probe<Event> lost = acquire(cluster, tables, 2, "lost", EXCLUSIVE);
-        final Probe<Event> other = acquire(cluster, tables, 2, "other", EXCLUSIVE);
+        final Probe<Event> lost = cluster.probe(Event.class);
+        final Probe<Event> other = cluster.probe(Event.class);
+        tables.tell(2, new Acquire("lost", EXCLUSIVE, lost.ref()));
+        tables.tell(2, new Acquire("other", EXCLUSIVE, other.ref()));
+        // The lost holder has a second to stop.
+        cluster.runFor(Duration.ofMillis(900));
 
         assertThat(other.received()).hasSize(1);
         assertThat(lost.received()).isEmpty();

@@ -15,6 +15,7 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.Locks.NotHeld;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -153,9 +154,27 @@ final class PrimaryRingTest {
         });
     }
 
+    /** Half of the replicas cannot vouch for the queues, which begin anew. So the delay is counted from the ring. */
+    @Test
+    void shouldWaitForTheWholeDelayWithATieBreaker() {
+        final String options = "quorum.auto_tie_breaker = 1";
+        Seeds.ofCluster(config(options)).count(2).check(given -> {
+            start(given);
+            assertThat(acquire(2)).isInstanceOf(Held.class);
+            cluster.all().forEach(node -> cluster.totemic(node.value())
+                    .reconfigure(config(options + ", totem.token = 5000")));
+            cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
+            assertThat(((NotHeld) acquire(1)).isTakeoverPending()).isTrue();
+            cluster.runFor(Duration.ofSeconds(2));
+            expectPrimary(1);
+        });
+    }
+
     @Test
     void shouldFollowATakeoverDelayThatWasRaised() {
-        final String options = "quorum.auto_tie_breaker = 1";
+        final String options = """
+                totem.token_coefficient = 0
+                nodelist.node += { nodeid = 3, ring0_addr = "127.0.0.3" }""";
         Seeds.ofCluster(config(options)).count(2).check(given -> {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
@@ -164,12 +183,12 @@ final class PrimaryRingTest {
             final CompletionStage<Attempt> waiting =
                     new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));
             final Duration crashedAt = cluster.runFor(A_WHILE).crash(2).now();
-            cluster.awaitRing(A_WHILE, 1).runFor(Duration.ofMillis(500));
+            cluster.awaitRing(A_WHILE, 1, 3).runFor(Duration.ofMillis(500));
             assertThat(waiting.toCompletableFuture()).isNotDone();
             assertThat(cluster.await(waiting, A_WHILE)).isInstanceOf(Held.class);
             assertThat(cluster.now().minus(crashedAt).toMillis())
-                    .as("token and consensus, and up to one hold")
-                    .isBetween(11_000L, 12_100L);
+                    .as("token, consensus and a hold of 0.94 s, from a token that may arrive one hold after the crash")
+                    .isBetween(11_000L, 12_900L);
         });
     }
 
