@@ -39,9 +39,11 @@ final class Callers {
         return isIgnored;
     }
 
-    /** The same for a JOIN. A JOIN from a ring with which this one wants to merge is never ignored. */
-    boolean isJoinIgnored(final NodeId node, final long nowNs) {
-        return !connectivity.isWanted(node) && isIgnored(node, nowNs);
+    /** The same for a JOIN, unless it comes from a ring with which this one wants to merge, or which invites it. */
+    boolean isJoinIgnored(final Join join, final long nowNs) {
+        return !connectivity.isWanted(join.sender())
+                && !connectivity.isInvitation(join, fsm.installedMembers(), nowNs)
+                && isIgnored(join.sender(), nowNs);
     }
 
     /**

@@ -86,6 +86,14 @@ final class Connectivity {
         }
     }
 
+    /** A JOIN arrived. */
+    void heard(final Join join, final long nowNs) {
+        heard(join.sender(), nowNs);
+        if (peers.containsKey(join.sender())) {
+            peers.get(join.sender()).joined(join.ringSeq());
+        }
+    }
+
     /** A data frame of {@code from} arrived, possibly retransmitted by another node. */
     void shown(final NodeId from, final long nowNs) {
         if (peers.containsKey(from)) {
@@ -246,6 +254,20 @@ final class Connectivity {
     /** Whether {@code node} is a member of the ring with which this ring wants to merge. */
     boolean isWanted(final NodeId node) {
         return partner != null && partner.members().contains(node);
+    }
+
+    /**
+     * Whether a larger ring has ended to admit this node. Quarantine can be one-sided: a node that was paused hears the
+     * JOINs that excluded it, but was not heard itself. If it ignored the others, they would wait in GATHER.
+     */
+    boolean isInvitation(final Join join, final NodeSet members, final long nowNs) {
+        final Peer peer = peers.get(join.sender());
+        final NodeSet candidates = join.procList().minus(join.failedList());
+        return peer != null
+                && peer.hasMovedOn()
+                && !isWaiting(peer, nowNs)
+                && candidates.contains(self)
+                && candidates.minus(members).size() > members.size();
     }
 
     /** Counts an ignored call. */

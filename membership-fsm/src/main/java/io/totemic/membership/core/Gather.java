@@ -30,7 +30,7 @@ final class Gather extends MembershipState {
 
     @Override
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
-        if (isOfStranger(join.sender()) && fsm.callers().isJoinIgnored(join.sender(), nowNs)) {
+        if (isOfStranger(join.sender()) && fsm.callers().isJoinIgnored(join, nowNs)) {
             return;
         }
         if (fsm.sets().equalThoseOf(join)) {

@@ -23,7 +23,7 @@ final class Operational extends MembershipState {
     @Override
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
         final boolean isMember = fsm.installedMembers().contains(join.sender());
-        if (!isMember && (join.isLeave() || fsm.callers().isJoinIgnored(join.sender(), nowNs))) {
+        if (!isMember && (join.isLeave() || fsm.callers().isJoinIgnored(join, nowNs))) {
             return;
         }
         // A JOIN from a member with an older ring sequence was sent before the member entered this ring.

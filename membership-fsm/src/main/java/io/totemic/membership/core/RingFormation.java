@@ -142,7 +142,7 @@ final class RingFormation {
 
     /** Notes what a JOIN or LEAVE says of its sender, and passes it to the state. */
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
-        connectivity.heard(join.sender(), nowNs);
+        connectivity.heard(join, nowNs);
         understanding.heard(join);
         highestRingSeq = RingId.youngerSeq(highestRingSeq, join.ringSeq());
         if (!join.isLeave()) {
