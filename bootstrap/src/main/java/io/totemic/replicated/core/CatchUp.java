@@ -22,6 +22,7 @@ final class CatchUp {
     private final int chunkBytes;
     private final Outbox outbox;
     private final LogTail tail;
+    private final Pacing pacing;
 
     /** The version at the end of the last regular configuration; null if a state has been in force here since. */
     private Version checkpoint;
@@ -34,9 +35,10 @@ final class CatchUp {
     private ByteSource unsentTail;
     private LogTail.Received replayed;
 
-    CatchUp(final GroupMember self, final int chunkBytes, final Outbox outbox, final LogTail tail) {
+    CatchUp(final GroupMember self, final ReplicaSettings settings, final Outbox outbox, final LogTail tail) {
         this.self = self;
-        this.chunkBytes = chunkBytes;
+        chunkBytes = settings.chunkBytes();
+        pacing = new Pacing(settings.heldBackBytesMax());
         this.outbox = outbox;
         this.tail = tail;
     }
@@ -47,6 +49,18 @@ final class CatchUp {
 
     boolean isDecoding() {
         return snapshotsDecoding > 0;
+    }
+
+    /** A request of any member was delivered. */
+    void onRequest(final Entry entry) {
+        if (transfer != null) {
+            pacing.onRequest(entry.bytes());
+        }
+    }
+
+    /** See {@link Pacing}. */
+    boolean allowsRequests() {
+        return transfer == null || pacing.allowsRequests(transfer.deliveredShare());
     }
 
     /** What this replica applies from here on may not become part of the next state. */
@@ -81,6 +95,7 @@ final class CatchUp {
     /** A state was chosen that not all members have. */
     void begin(final Agreement agreement, final boolean isLacking, final Effects<ReplicaEffect> out) {
         transfer = new SnapshotTransfer(agreement.round(), agreement.source(), isLacking);
+        pacing.onBegun();
         if (!agreement.source().equals(self)) {
             return;
         }
@@ -135,6 +150,7 @@ final class CatchUp {
             tail.onStateBytes(chunk.totalBytes());
         }
         final ByteSource content = transfer.content();
+        pacing.onComplete();
         endTransfer(out);
         return Optional.of(content);
     }
@@ -142,6 +158,7 @@ final class CatchUp {
     /** The transfer is complete, or its round is over. */
     void endTransfer(final Effects<ReplicaEffect> out) {
         if (transfer != null) {
+            pacing.onGivenUp();
             out.add(new StateEffect.DropSnapshot());
         }
         transfer = null;

@@ -72,7 +72,7 @@ public final class Replica {
         ring = new CurrentRing(settings);
         outbox = new Outbox(settings.waitingBytesMax());
         tail = past.tail;
-        catchUp = new CatchUp(self, settings.chunkBytes(), outbox, tail);
+        catchUp = new CatchUp(self, settings, outbox, tail);
         rounds = new Rounds(self, settings, past, ring, outbox, departures, catchUp);
     }
 
@@ -252,7 +252,7 @@ public final class Replica {
     }
 
     private void send(final Effects<ReplicaEffect> out) {
-        outbox.send(standing == Standing.SERVING && !isGathering, out);
+        outbox.send(standing == Standing.SERVING && !isGathering && catchUp.allowsRequests(), out);
     }
 
     /** Refuses the requests that wait for a state if none can come. */

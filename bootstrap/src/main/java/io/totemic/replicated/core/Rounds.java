@@ -231,7 +231,6 @@ final class Rounds {
             final Effects<ReplicaEffect> out) {
         if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
-
         } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
             durability.onStored(sender.node(), stored.index());
             confirm(out);
@@ -251,6 +250,7 @@ final class Rounds {
     }
 
     private void onEntry(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
+        catchUp.onRequest(entry);
         if (phase == Phase.IN_FORCE && hasChosenState) {
             apply(sender, entry, out);
         } else if (phase != Phase.IDLE) {

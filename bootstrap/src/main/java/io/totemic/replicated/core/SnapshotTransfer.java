@@ -32,6 +32,11 @@ final class SnapshotTransfer {
         return round;
     }
 
+    /** From 0 to 1. */
+    double deliveredShare() {
+        return totalBytes > 0 ? (double) deliveredBytes / totalBytes : 0;
+    }
+
     /** These bytes as the chunk after those that were delivered. Called only by the source. */
     ReplicaMessage.Chunk next(final boolean isOfTail, final byte[] bytes, final int remainingBytes) {
         return new ReplicaMessage.Chunk(

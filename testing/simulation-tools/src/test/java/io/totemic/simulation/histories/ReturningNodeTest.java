@@ -103,6 +103,29 @@ final class ReturningNodeTest {
         assertSnapshotIfReplay(simulated, () -> simulated.act(new Action.JumpClock(NodeId.of(3), 600_000_000)));
     }
 
+    @SimulatedTest(seeds = 2)
+    void shouldCatchUpAlthoughWritersOutrunTheFirstTransfer(final SimulatedCluster simulated) {
+        final byte[] state = new byte[50 * VALUE_BYTES];
+        final ReplicationSettings<byte[], byte[]> settings = new ReplicationSettings<>(
+                PayloadCodec.BYTES, PayloadCodec.BYTES, 0, VALUE_BYTES, 1 << 20, 20 * state.length, 1 << 20);
+        final PerNode<ReplicatedStateMachine.Command<byte[], byte[], Integer>> replicas = simulated.spawnOnEach(
+                "replica", node -> ReplicatedStateMachine.create(node, "it", new Register(() -> {}), settings));
+        simulated.start().awaitOneRing().runFor(Duration.ofSeconds(1)).kill(3);
+        keepWriting(replicas, state);
+
+        simulated.runFor(Duration.ofMillis(100)).start(3).awaitOneRing();
+
+        simulated.runUntil(
+                "node 3 has caught up",
+                () -> simulated.totemic(3).replicas().lastCatchUp("it").isPresent(),
+                Duration.ofSeconds(2));
+    }
+
+    private static void keepWriting(
+            final PerNode<ReplicatedStateMachine.Command<byte[], byte[], Integer>> replicas, final byte[] command) {
+        replicas.tell(2, ReplicatedStateMachine.execute(command, answer -> keepWriting(replicas, command)));
+    }
+
     private static void assertSnapshotIfReplay(final SimulatedCluster cluster, final Runnable onThird) {
         final PerNode<ReplicatedStateMachine.Command<byte[], byte[], Integer>> replicas = cluster.spawnOnEach(
                 "replica",
