@@ -447,6 +447,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 refusal.isEmpty()
                         ? node.replicas()
                                 .reasonOf(LockTable.GROUP_PREFIX + name)
+                                .or(watch::delayOfLease)
                                 .orElse("the ring has not confirmed the request in time")
                         : refusal);
     }

@@ -152,6 +152,13 @@ final class RingWatch<M> {
                         || (isPrimary && role != Role.SUSPENDED));
     }
 
+    /** Why the lease of the current ring has not begun; empty if it has. */
+    Optional<String> delayOfLease() {
+        return Optional.of(isSameRing() ? lease().untilStart() : Duration.ZERO)
+                .filter(rest -> !rest.isZero())
+                .map(rest -> "an absent node may have a quorum lease for another " + rest.toMillis() + " ms");
+    }
+
     /** Whether the replica speaks of the current ring, which is quorate. */
     boolean isSameRing() {
         return viewRing != null

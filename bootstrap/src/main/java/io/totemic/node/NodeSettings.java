@@ -343,6 +343,7 @@ public record NodeSettings(
                 membership.tokenNs(),
                 applied.consensusNs(),
                 membership.consensusNs() + totem.timers().holdNs(),
+                totem.timers().holdNs(),
                 silenceNs,
                 membership.capabilities().has(Capability.PULSES));
     }

@@ -80,7 +80,7 @@ class VoteQuorumActorTest {
             ExpectedVotesStore.NONE,
             RosterStore.NONE,
             new LeaseEnvironment(
-                    new LeaseSettings(SELF, 10, 12, 12, 0, true),
+                    new LeaseSettings(SELF, 10, 12, 12, 2, 0, true),
                     lease,
                     new StoredPromise(),
                     0,

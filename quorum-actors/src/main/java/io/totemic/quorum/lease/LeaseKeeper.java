@@ -64,6 +64,7 @@ public final class LeaseKeeper {
     private long takeoverNs = LeaseTerm.PAST_NS;
     private boolean hasEnded;
     private boolean wasFragile;
+    private boolean wasWaitLong;
     private NodeSet loggedExclusions = NodeSet.EMPTY;
     private long loggedSilenceNs = -1;
 
@@ -183,6 +184,7 @@ public final class LeaseKeeper {
         // This ring takes the locks from absent nodes. If they return, their holders still need their time.
         takeoverNs =
                 Math.max(takeoverNs, start.promisesKnownNs(rule, endsNs(status.members(), Terms::forgottenHoldersNs)));
+        warnOfLongWait(nowNs);
         final LeaseTerm.Takeover takeover =
                 new LeaseTerm.Takeover(takeoverNs, pulses.isWatching() ? pulses.silenceNs() + pulses.marginNs() : 0);
         term.primary(ringId, startNs, pulses.hasPromises() ? Optional.of(takeover) : Optional.empty());
@@ -197,6 +199,17 @@ public final class LeaseKeeper {
                     + " totemic.silence, the holders of locks on all are suspended");
         }
         wasFragile = isFragile;
+    }
+
+    private void warnOfLongWait(final long nowNs) {
+        final boolean isLong = takeoverNs > nowNs + 2 * (settings.tokenNs() + settings.marginNs());
+        if (isLong && !wasWaitLong) {
+            QUORUM.warn(
+                    "Locks wait for {} ms: a member has had longer timeouts, on which an absent node may still rely"
+                            + " (file promise_N in its state directory)",
+                    millis(takeoverNs - nowNs));
+        }
+        wasWaitLong = isLong;
     }
 
     private Map<NodeId, Long> endsNs(final NodeSet members, final ToLongFunction<Terms> restNs) {

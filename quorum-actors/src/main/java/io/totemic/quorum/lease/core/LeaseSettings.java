@@ -11,11 +11,18 @@ import io.totemic.protocol.NodeId;
  *
  * @param consensusNs the consensus timeout in force, which is the longest promise that the node makes
  * @param marginNs how long holders of locks may need to stop after the token timeout
+ * @param holdNs how long an idle ring holds the token; part of the margin
  * @param silenceNs {@code totemic.silence}; 0 if it is off
  * @param makesPromises false for a node that plays a build without them
  */
 public record LeaseSettings(
-        NodeId self, long tokenNs, long consensusNs, long marginNs, long silenceNs, boolean makesPromises) {
+        NodeId self,
+        long tokenNs,
+        long consensusNs,
+        long marginNs,
+        long holdNs,
+        long silenceNs,
+        boolean makesPromises) {
 
     /** The margin on a ring that watches for silence. */
     public static final long SILENCE_MARGIN_NS = 1_000_000_000L;

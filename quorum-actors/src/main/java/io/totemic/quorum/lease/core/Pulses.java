@@ -249,7 +249,7 @@ public final class Pulses {
     /** Does what is due. Returns when to call this again. */
     public long onTime(final long nowNs, final Effects<PulseEffect> out) {
         noteOwnPause(nowNs);
-        suspicions.configure(termNs(), intervalNs());
+        suspicions.configure(termNs());
         suspicions.forgetRestarted(lifeOf);
         final boolean isBound = isBound(nowNs);
         // A bound node asks because another member may know that the absent one has ended.
@@ -293,11 +293,21 @@ public final class Pulses {
             final Accusations now = suspicions.accusations(nowNs);
             now.verdict(primary.rule(), !suspicions.isReadmitting(nowNs)).ifPresent(out::add);
             unfit = suspicions.keptOut(now, nowNs, out);
+            if (isAboutToBePrimary()) {
+                // A process that returns before the quorum decision would suspend the holders on all nodes.
+                unfit = unfit.plus(suspicions.known().minus(installed.members()));
+            }
         }
         if (!unfit.equals(keptOut)) {
             keptOut = unfit;
             out.add(new PulseEffect.KeepOut(unfit));
         }
+    }
+
+    private boolean isAboutToBePrimary() {
+        return !isSuspended
+                && !primary.ringId().equals(installed.ringId())
+                && primary.rule().isMajority(installed.members());
     }
 
     private void send(final NodeSet targets, final Pulse.Body body, final long nowNs, final Effects<PulseEffect> out) {
@@ -334,9 +344,12 @@ public final class Pulses {
         if (isWatching()) {
             return Math.max(leaseUntilNs, firstEchoesDueNs);
         }
-        final boolean areOthersFaster =
-                tokenTermNs < LeaseTerm.reliablePartNs(settings.patienceNs()) && tokensUntilNs != LeaseTerm.PAST_NS;
-        return areOthersFaster ? Math.max(leaseUntilNs, tokensUntilNs) : Deadlines.NONE;
+        if (tokensUntilNs == LeaseTerm.PAST_NS || installed.members().size() == 1) {
+            return Deadlines.NONE;
+        }
+        // The token timeout ends one hold after the lease, unless the last token was late or waited through a pause.
+        final boolean areOthersFaster = tokenTermNs < LeaseTerm.reliablePartNs(settings.patienceNs());
+        return Math.max(leaseUntilNs, tokensUntilNs) + (areOthersFaster ? 0 : settings.holdNs());
     }
 
     private boolean hasOutdatedSilence() {

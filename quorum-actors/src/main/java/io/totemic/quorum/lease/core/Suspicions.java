@@ -48,16 +48,14 @@ final class Suspicions {
 
     private NodeSet members = NodeSet.EMPTY;
     private long termNs;
-    private long intervalNs;
     private long readmittingUntilNs = LeaseTerm.PAST_NS;
 
     Suspicions(final NodeId self) {
         this.self = self;
     }
 
-    void configure(final long newTermNs, final long newIntervalNs) {
+    void configure(final long newTermNs) {
         termNs = newTermNs;
-        intervalNs = newIntervalNs;
     }
 
     /** A ring whose members all understand pulses is installed. */
@@ -112,7 +110,8 @@ final class Suspicions {
             return;
         }
         // A member asks and answers. Of a node that only answers, one lost pulse must not count as a stall.
-        final long gapMaxNs = members.contains(pulse.sender()) ? 2 * intervalNs : 5 * intervalNs / 2;
+        final long ninthNs = termNs / PULSES_IN_TERM;
+        final long gapMaxNs = members.contains(pulse.sender()) ? 2 * ninthNs : 5 * ninthNs / 2;
         if (isWatching && nowNs - peer.heardNs > gapMaxNs) {
             peer.stalls.onGap(nowNs - peer.heardNs, nowNs);
         }

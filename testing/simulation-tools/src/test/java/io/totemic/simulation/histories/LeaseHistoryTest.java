@@ -9,12 +9,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.protocol.NodeId;
+import io.totemic.simulation.ClusterSettings;
+import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +56,20 @@ final class LeaseHistoryTest {
         cluster.runFor(Duration.ofSeconds(3));
 
         assertThat(next.toCompletableFuture()).isNotDone();
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1, totem = "token: 60000")
+    void shouldSayThatLocksWaitForTheTimeoutsOfAnEarlierStart(final SimulatedCluster cluster) {
+        final ServicePerNode<Locks> locks = cluster.openOnEach(node -> Locks.open(node, "it"));
+        final List<SimulatedHost> hosts = List.of(cluster.host(1), cluster.host(2), cluster.host(3));
+        cluster.start().awaitOneRing().runFor(Duration.ofSeconds(3)).crash(1, 2, 3);
+        final ClusterSettings corrected = new ClusterSettings(3, new TreeMap<>(Map.of("token", "1000")), false);
+        hosts.forEach(host -> host.edit(corrected.cluster()));
+        cluster.start(1, 2).runFor(A_WHILE);
+
+        assertThat(cluster.await(locks.on(1).acquire("a", LockTable.Mode.EXCLUSIVE, Duration.ZERO), A_WHILE))
+                .asString()
+                .contains("an absent node may have a quorum lease for another");
     }
 
     /** A restart and a merge begin a new life of the lock, in which a node that has stayed is first. */

@@ -248,6 +248,46 @@ final class SilentHostTest {
         cluster.expectMembers(nodes(1, 3), 1, 3).expectQuorate(1, 3);
     }
 
+    /** Node 3 returns while the others form their ring, or finds the JOINs that have excluded it. */
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 24,
+            totem = {TOKEN, SILENCE})
+    void shouldNotDisturbTheOthersAfterAPauseOfAboutTheSilence(final SimulatedCluster given) {
+        start(given);
+        cluster.pause(3, Duration.ofMillis(830 + cluster.seed() * 12));
+        int pendingMs = 0;
+        for (int ms = 0; ms < 6000; ms += 10) {
+            pendingMs += cluster.runFor(Duration.ofMillis(10)).view(1).isQuorate() ? 0 : 10;
+        }
+
+        assertThat(pendingMs).isLessThan(1000);
+        expectHealthyHoldersToHaveContinued();
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 1,
+            totem = {TOKEN, "totemic.silence: 3000"})
+    void shouldTolerateLongerStallsWithALongerSilence(final SimulatedCluster given) {
+        start(given);
+        final NodeView before = cluster.view(1);
+        stall(15);
+
+        assertThat(cluster.view(1)).isEqualTo(before);
+    }
+
+    /** A token that has waited through the pause looks new, but renews no lease. */
+    @SimulatedTest(nodes = 3, seeds = 8, totem = TOKEN)
+    void shouldLeaveAHolderItsMarginIfItIsCutOffDuringAPause(final SimulatedCluster given) {
+        start(given);
+        cluster.pause(3, Duration.ofSeconds(3)).runFor(Duration.ofSeconds(2)).partition(nodes(1, 2));
+        cluster.runUntil(() -> !cluster.view(3).isQuorate(), A_WHILE);
+        final long noticedMs = cluster.now().minus(faultAt).toMillis();
+
+        assertThat(msUntilLockMoves()).isGreaterThan(noticedMs + 4380);
+    }
+
     private void stall(final int seconds) {
         for (int i = 0; i < seconds; i++) {
             cluster.pause(3, Duration.ofMillis(300)).runFor(Duration.ofSeconds(1));
