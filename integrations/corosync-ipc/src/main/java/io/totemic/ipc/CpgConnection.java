@@ -247,7 +247,10 @@ final class CpgConnection extends ClientConnection {
             return;
         }
         doBehindSends(() -> {
-            group.leave();
+            // The member may have been evicted meanwhile.
+            if (group != null) {
+                group.leave();
+            }
             group = null;
             respond(CpgMessages.done(CpgMessages.LEAVE, ClientError.OK));
         });
