@@ -42,4 +42,22 @@ final class MapCallbacksTest {
                     .isEqualTo(2);
         }
     }
+
+    @Test
+    void shouldNotLetAChangeOvertakeAWriteByALeasedRead(@TempDir final Path directory) throws Exception {
+        try (LoneNode node = new LoneNode(directory)) {
+            final ReplicatedMap<Integer, Integer> map =
+                    ReplicatedMap.open(node.totemic(), "leased", NUMBERS.withLeasedReads());
+            for (int key = 0; key < 20; key++) {
+                LoneNode.get(map.read());
+                map.put(key, key);
+                assertThat(map.asMap().remove(key)).isEqualTo(key);
+
+                LoneNode.get(map.read());
+                map.put(key, key);
+                map.asMap().clear();
+                assertThat(map.asMap()).isEmpty();
+            }
+        }
+    }
 }

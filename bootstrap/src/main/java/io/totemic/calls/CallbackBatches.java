@@ -102,8 +102,14 @@ public final class CallbackBatches implements Executor {
         }
         final Batch batch = new Batch(tasks, new AtomicInteger(), System.nanoTime() + splitAfterNs);
         running.add(batch);
-        threads.execute(() -> batch.passRestTo(Runnable::run));
+        threads.execute(() -> batch.passRestTo(CallbackBatches::runAlone));
         watch();
+    }
+
+    /** Like a pool between its tasks, keeps the interrupt of one callback from the next. */
+    private static void runAlone(final Runnable task) {
+        task.run();
+        Thread.interrupted();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task only submits others

@@ -28,19 +28,21 @@ import java.util.function.Predicate;
 /** See {@link ReplicatedMap#asMap}. A change reads the entry, and writes on the condition that it is still the same. */
 final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {
     private final ReplicatedMap<K, V> map;
+    private final MapCalls<K, V> calls;
 
-    BlockingMap(final ReplicatedMap<K, V> map) {
+    BlockingMap(final ReplicatedMap<K, V> map, final MapCalls<K, V> calls) {
         this.map = map;
+        this.calls = calls;
     }
 
     @Override
     public V get(final Object key) {
-        return find(key).map(entry -> entry.value()).orElse(null);
+        return find(key, map.read()).map(entry -> entry.value()).orElse(null);
     }
 
     @Override
     public boolean containsKey(final Object key) {
-        return find(key).isPresent();
+        return find(key, map.read()).isPresent();
     }
 
     @Override
@@ -185,7 +187,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
     /** Makes a change if there is an entry that passes the test. Returns its value, or else null. */
     private V change(final Write<K, V> write, final Predicate<V> test) {
         while (true) {
-            final var before = find(write.key()).filter(entry -> test.test(entry.value()));
+            final var before = find(write.key(), readInOrder()).filter(entry -> test.test(entry.value()));
             if (before.isEmpty() || isMade(write.ifVersion(before.get().version()))) {
                 return before.map(entry -> entry.value()).orElse(null);
             }
@@ -196,9 +198,13 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         return await(map.write(List.of(write))).isPresent();
     }
 
-    private Optional<io.totemic.map.Entry<V>> find(final Object key) {
+    private CompletionStage<Snapshot<K, V>> readInOrder() {
+        return calls.readInOrder(moment -> moment);
+    }
+
+    private Optional<io.totemic.map.Entry<V>> find(final Object key, final CompletionStage<Snapshot<K, V>> read) {
         try {
-            return await(map.read()).get(cast(Objects.requireNonNull(key, "key")));
+            return await(read).get(cast(Objects.requireNonNull(key, "key")));
         } catch (final UnsendableMessageException neverStored) {
             return Optional.empty();
         }
@@ -260,7 +266,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         @Override
         public boolean removeIf(final Predicate<? super E> test) {
             Objects.requireNonNull(test, "test");
-            final Snapshot<K, V> moment = await(map.read());
+            final Snapshot<K, V> moment = await(readInOrder());
             boolean isAnyRemoved = false;
             for (final Bytes encoded : moment.state().entries().keySet()) {
                 final K key = moment.keyOf(encoded);
@@ -292,7 +298,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
         @Override
         public Iterator<E> iterator() {
-            final Snapshot<K, V> moment = await(map.read());
+            final Snapshot<K, V> moment = await(readInOrder());
             final Iterator<Bytes> keys = moment.state().entries().keySet().iterator();
             return new Iterator<>() {
                 private K last;

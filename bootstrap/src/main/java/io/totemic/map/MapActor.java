@@ -167,9 +167,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Withdraw<K, V> withdrawn) {
             replica.withdraw(withdrawn.number());
         } else if (message instanceof CallRead<K, V> call) {
-            reads.add(call.client());
+            reads.add(call.isOrdered(), call.client());
         } else if (message instanceof Read<K, V> read) {
-            reads.add(read.replyTo()::tell);
+            reads.add(false, read.replyTo()::tell);
         } else if (message instanceof ReadAnswered<K, V> answered) {
             offerForReads(answered);
             reads.onAnswer(answered.lastAsked(), answered.answer(), role, codec);

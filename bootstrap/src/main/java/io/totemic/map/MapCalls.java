@@ -134,7 +134,7 @@ final class MapCalls<K, V> {
     <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
         final Leased<K, V> last = leased;
         if (last == null || pending.isRefusing() || !last.isLatest.getAsBoolean()) {
-            return askActor(result);
+            return askActor(false, result);
         }
         final Reply<T> reply = new Reply<>();
         try {
@@ -145,16 +145,23 @@ final class MapCalls<K, V> {
         return reply;
     }
 
-    private <T> Reply<T> askActor(final Function<Snapshot<K, V>, T> result) {
+    /** A read on which a change depends. A leased one could overtake an earlier write of the caller. */
+    <T> Reply<T> readInOrder(final Function<Snapshot<K, V>, T> result) {
+        return askActor(true, result);
+    }
+
+    private <T> Reply<T> askActor(final boolean isOrdered, final Function<Snapshot<K, V>, T> result) {
         return pending.call(
                 0,
                 fallback(Reason.NOT_READY),
-                call -> actor.tell(new ReplicatedMap.CallRead<>(reply -> call.answer(() -> {
-                    if (reply instanceof NotDone<K, V> notDone) {
-                        throw failure(notDone);
-                    }
-                    return result.apply((Snapshot<K, V>) reply);
-                }))));
+                call -> actor.tell(new ReplicatedMap.CallRead<>(
+                        isOrdered,
+                        reply -> call.answer(() -> {
+                            if (reply instanceof NotDone<K, V> notDone) {
+                                throw failure(notDone);
+                            }
+                            return result.apply((Snapshot<K, V>) reply);
+                        }))));
     }
 
     <T> Reply<T> write(final List<Write<K, V>> given, final Function<WriteReply<K, V>, T> result) {
@@ -192,7 +199,7 @@ final class MapCalls<K, V> {
             final Reply<Entry<V>> result = new Reply<>();
             step(
                     result,
-                    askActor(map -> map.find(encoded.get())),
+                    readInOrder(map -> map.find(encoded.get())),
                     current -> replace(result, key, encoded.get(), change, current));
             return result;
         });

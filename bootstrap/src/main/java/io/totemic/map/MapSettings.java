@@ -136,9 +136,10 @@ public final class MapSettings<K, V> {
     }
 
     /**
-     * A copy for a map that completes futures on its own thread, which saves two thread switches in each call. Use it
-     * only if all callbacks are short and never wait: the map stands still meanwhile, so one that waits for a map or a
-     * lock may wait for ever. Listeners still have threads of their own. Nodes may differ in this setting.
+     * A copy for a map that runs callbacks, and the functions of {@code update}, on the few threads that all maps and
+     * locks of its node share. That saves two thread switches in each call. Use it only if they are short and never
+     * wait: other maps and locks may stand still meanwhile, so one that waits for them may wait for ever. Listeners
+     * still have threads of their own. Nodes may differ in this setting.
      */
     public MapSettings<K, V> withDirectCallbacks() {
         return with(Option.DIRECT_CALLBACKS);

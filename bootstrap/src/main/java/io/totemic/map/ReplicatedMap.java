@@ -108,7 +108,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     record Withdraw<K, V>(long number) implements Command<K, V> {}
 
-    record CallRead<K, V>(Consumer<ReadReply<K, V>> client) implements Command<K, V> {}
+    record CallRead<K, V>(boolean isOrdered, Consumer<ReadReply<K, V>> client) implements Command<K, V> {}
 
     record Attach<K, V>(MapCalls<K, V> handle) implements Command<K, V> {}
 
@@ -359,7 +359,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * What they write has no lifetime.
      */
     public ConcurrentMap<K, V> asMap() {
-        return new BlockingMap<>(this);
+        return new BlockingMap<>(this, calls);
     }
 
     /** Whether this was closed or destroyed, or its actor has stopped. */

@@ -48,6 +48,7 @@ final class SharedReads<K, V> {
     private final TreeMap<Long, Consumer<ReadReply<K, V>>> readers = new TreeMap<>();
 
     private long lastNumber;
+    private long lastOrdered;
     private long askedUpTo;
     private int inFlight;
     private boolean isAskDue;
@@ -64,12 +65,13 @@ final class SharedReads<K, V> {
         this.self = self;
     }
 
-    void add(final Consumer<ReadReply<K, V>> reader) {
+    void add(final boolean isOrdered, final Consumer<ReadReply<K, V>> reader) {
         if (readers.size() >= PendingCalls.CALLS_MAX) {
             reader.accept(new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY));
             return;
         }
         readers.put(++lastNumber, reader);
+        lastOrdered = isOrdered ? lastNumber : lastOrdered;
         patience.onCall();
         askSoon();
     }
@@ -89,7 +91,9 @@ final class SharedReads<K, V> {
             final long lastAsked = lastNumber;
             askedUpTo = lastAsked;
             inFlight++;
-            replica.read((answer, isLatest) -> self.tell(new ReadAnswered<>(lastAsked, answer, isLatest)));
+            replica.read(
+                    readers.firstKey() <= lastOrdered,
+                    (answer, isLatest) -> self.tell(new ReadAnswered<>(lastAsked, answer, isLatest)));
         }
     }
 

@@ -51,7 +51,7 @@ final class LeasedReads<S, C, R> {
     }
 
     void read(final CallRead<S, C, R> call) {
-        if (core.allowsLeasedReads() && !admission.isRefusing()) {
+        if (!call.isOrdered() && core.allowsLeasedReads() && !admission.isRefusing()) {
             group.fence(fence -> self.tell(new Fenced<>(call, fence)));
         } else {
             readInOrder(call);

@@ -228,14 +228,18 @@ public final class Repeater<S, C, R, M> {
     /**
      * A linearizable read, without repetition. The client runs on the replica. Beside the answer it gets what tells any
      * thread whether that state is still the latest of all.
+     *
+     * @param isOrdered whether it must follow the commands that were sent, even if it could be leased
      */
-    public void read(final BiConsumer<Answer<S>, BooleanSupplier> client) {
+    public void read(final boolean isOrdered, final BiConsumer<Answer<S>, BooleanSupplier> client) {
         send();
-        replica.tell(new CallRead<>((answer, isLatest) -> client.accept(
-                answer instanceof Done<Remembered<S, R>> done
-                        ? new Done<>(done.result().state(), done.place())
-                        : refusalOf(answer),
-                isLatest)));
+        replica.tell(new CallRead<>(
+                isOrdered,
+                (answer, isLatest) -> client.accept(
+                        answer instanceof Done<Remembered<S, R>> done
+                                ? new Done<>(done.result().state(), done.place())
+                                : refusalOf(answer),
+                        isLatest)));
     }
 
     /** Asks all replicas to erase their state. The replica passes on why it could not ask, or else nothing. */

@@ -67,7 +67,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         } else if (message instanceof ForRepeater<S, C, R> wrapped) {
             repeater.on(wrapped.signal());
         } else if (message instanceof ReadOrdered<S, C, R> read) {
-            repeater.read((answer, isLatest) -> read.replyTo().tell(answer));
+            repeater.read(true, (answer, isLatest) -> read.replyTo().tell(answer));
         } else if (message instanceof ReadLocal<S, C, R> read) {
             read.replyTo().tell(view);
         } else {

@@ -122,7 +122,8 @@ public final class ReplicatedStateMachine {
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
 
     /** Beside the answer, the client gets what tells any thread whether that state is still the latest of all. */
-    record CallRead<S, C, R>(BiConsumer<Answer<S>, BooleanSupplier> client) implements Command<S, C, R> {
+    record CallRead<S, C, R>(boolean isOrdered, BiConsumer<Answer<S>, BooleanSupplier> client)
+            implements Command<S, C, R> {
 
         void answerOnce(final Answer<S> answer) {
             client.accept(answer, () -> false);

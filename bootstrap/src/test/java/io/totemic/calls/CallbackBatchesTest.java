@@ -51,4 +51,17 @@ final class CallbackBatchesTest {
             assertThat(ended.tryAcquire(8, 30, TimeUnit.SECONDS)).isTrue();
         }
     }
+
+    @Test
+    void shouldKeepTheInterruptOfOneCallbackFromTheNext() {
+        final List<Boolean> interrupted = new ArrayList<>();
+        final CallbackBatches batches = new CallbackBatches(Runnable::run, Duration.ofMinutes(1));
+
+        batches.beginStep();
+        batches.execute(() -> Thread.currentThread().interrupt());
+        batches.execute(() -> interrupted.add(Thread.interrupted()));
+        batches.endStep();
+
+        assertThat(interrupted).containsExactly(false);
+    }
 }

@@ -98,6 +98,17 @@ final class LeasedReadsTest {
         assertThat(map.read()).isCompletedExceptionally();
     }
 
+    @SimulatedTest(seeds = 4)
+    void shouldNotLetAnUpdateOvertakeAWrite(final SimulatedCluster simulated) {
+        final ReplicatedMap<String, Long> map = open(simulated, node -> LEASED);
+
+        map.put("b", 5L);
+
+        assertThat(cluster.await(map.update("b", before -> before.orElseThrow() + 1), SOON)
+                        .value())
+                .isEqualTo(6);
+    }
+
     private void assertOrdered(final ReplicatedMap<String, Long> map) {
         assertThat(cluster.await(map.read(), SOON).size()).isEqualTo(1);
         cluster.partition(SimulatedCluster.nodes(1, 2));
