@@ -25,6 +25,10 @@ public final class LeaseStart {
     private NodeSet steady = NodeSet.EMPTY;
 
     private NodeSet members = NodeSet.EMPTY;
+
+    /** The nodes of the roster and of the file. With the roster of another cluster, only the file names the absent. */
+    private NodeSet listed = NodeSet.EMPTY;
+
     private RingId ring;
     private long startNs;
 
@@ -83,6 +87,7 @@ public final class LeaseStart {
         if (ring == null || !ring.equals(status.ringId())) {
             ring = status.ringId();
             members = status.members();
+            listed = status.roster().nodes();
             final long knownNs = promisesKnownNs(rule, forgottenUntilNs);
             startNs = knownNs > nowNs ? knownNs : Long.MIN_VALUE;
         }
@@ -92,7 +97,7 @@ public final class LeaseStart {
     /** By these times of the members, when each majority has one that has forgotten nothing that still matters. */
     public long promisesKnownNs(final PrimaryRule rule, final Map<NodeId, Long> forgottenUntilNs) {
         // Without a majority, fencing or an operator vouches for the absent nodes.
-        if (rule.nodes().isSubsetOf(members) || !rule.isMajority(members)) {
+        if (rule.nodes().plus(listed).isSubsetOf(members) || !rule.isMajority(members)) {
             return Long.MIN_VALUE;
         }
         NodeSet unknown = rule.nodes().minus(steady);

@@ -25,4 +25,13 @@ final class PeopleHistoryTest {
         assertThat(done)
                 .contains("foreign directories", "wiped directories", "flipped bits", "nodes added", "renamings");
     }
+
+    /** A node that is a majority by its own votes restarts with the roster of a cluster of one. */
+    @Test
+    void shouldWaitForForgottenPromisesWhateverTheRosterSays() {
+        new Histories(HistoryKind.PEOPLE, 3).run(315, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }
