@@ -26,6 +26,9 @@ public final class MutantRunner implements AutoCloseable {
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final String QUIET = "<configuration><root level=\"OFF\"/></configuration>";
 
+    /** A mutant that is declared to survive runs all its seeds, which would take longer than all others together. */
+    private static final int SURVIVOR_SEEDS_MAX = 400;
+
     private final Path root;
     private final int nodes;
     private final long from;
@@ -96,7 +99,7 @@ public final class MutantRunner implements AutoCloseable {
         return List.of(
                 mutant.nodes().isEmpty() ? Integer.toString(nodes) : mutant.nodes(),
                 Long.toString(from),
-                Integer.toString(seeds),
+                Integer.toString(mutant.isDeclaredToSurvive() ? Math.min(seeds, SURVIVOR_SEEDS_MAX) : seeds),
                 mutant.profile(),
                 mutant.scenario().isEmpty()
                         ? ""
