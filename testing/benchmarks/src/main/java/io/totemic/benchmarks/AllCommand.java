@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -38,8 +38,7 @@ final class AllCommand extends Scenario {
         DURABLE,
         DELAYED_CLIENTS,
         DELAYED_MAPS,
-        LARGE_MAP,
-        BASELINE
+        LARGE_MAP
     }
 
     private static final String PLOT = """
@@ -58,11 +57,8 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
 '' using 1:2:xtic(1) title 'Totemic, p50' lc '#0072b2' lw 2 pt 7
 """;
 
-    @Option(
-            names = "--sections",
-            split = ",",
-            description = "Of ${COMPLETION-CANDIDATES}; by default all, but BASELINE only with --baseline.")
-    private List<Part> parts;
+    @Option(names = "--sections", split = ",", description = "Of ${COMPLETION-CANDIDATES}; by default all.")
+    private List<Part> parts = List.of(Part.values());
 
     @Option(
             names = "--output",
@@ -81,11 +77,11 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
 
     @Option(
             names = "--warm-up",
-            defaultValue = "30",
-            description = "Seconds of load on JVMs before their first turn; by default ${DEFAULT-VALUE}.")
+            defaultValue = "60",
+            description = "Most seconds of load before a turn, while JVMs compile; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
-    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build to compare this one with.")
+    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build for the section EMBEDDED.")
     private String commit;
 
     @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
@@ -103,15 +99,8 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
     protected void run() throws Exception {
         Namespaces.requirePossible();
         ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
-        final List<Part> chosen = parts != null
-                ? parts
-                : Stream.of(Part.values())
-                        .filter(part -> part != Part.BASELINE || commit != null)
-                        .toList();
-        ScenarioFailure.unless(
-                commit != null || !chosen.contains(Part.BASELINE), "the section BASELINE needs --baseline");
         Files.createDirectories(output);
-        for (final Part part : chosen) {
+        for (final Part part : parts) {
             report().say("section %s", part);
             try {
                 measure(part);
@@ -131,7 +120,7 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
             case OUTAGES ->
                 runCommand(part, Commands.java(Bench.class.getName(), "outages", "--table=" + file(part, ".md")));
             case CLIENTS -> plot(compare(part, groups.clients()));
-            case EMBEDDED -> compare(part, groups.embedded());
+            case EMBEDDED -> compare(part, groups.embedded(baseline()));
             case MAPS -> compare(part, maps.inMemory());
             case DURABLE -> compare(part, maps.durable());
             case DELAYED_CLIENTS -> compare(part, groups.delayedClients());
@@ -148,11 +137,13 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
                                 Bench.class.getName(),
                                 "map",
                                 "--entries=1000000"));
-            case BASELINE ->
-                compare(
-                        part,
-                        groups.baseline(Build.homeOf(commit, (builds == null ? output : builds).toAbsolutePath())));
         }
+    }
+
+    private Optional<Path> baseline() throws IOException, InterruptedException {
+        return commit == null
+                ? Optional.empty()
+                : Optional.of(Build.homeOf(commit, (builds == null ? output : builds).toAbsolutePath()));
     }
 
     private Samples compare(final Part part, final Section section) throws IOException, InterruptedException {

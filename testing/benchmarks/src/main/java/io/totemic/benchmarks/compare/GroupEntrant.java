@@ -64,11 +64,14 @@ final class GroupEntrant implements Entrant {
             return;
         }
         start();
-        final long endNs = System.nanoTime() + (long) (plan.timing.warmUpS() * 1e9);
-        for (int i = 0; System.nanoTime() - endNs < 0; i++) {
-            measure(plan.cases.get(i % plan.cases.size()));
-        }
+        measureAll();
         ring.setFrozen(true);
+    }
+
+    private void measureAll() throws InterruptedException {
+        for (final MeasuredCase measured : plan.cases) {
+            measure(measured);
+        }
     }
 
     private void start() throws IOException, InterruptedException {
@@ -84,8 +87,7 @@ final class GroupEntrant implements Entrant {
         if (kind.isJvm()) {
             ring.setFrozen(false);
             ring.settle();
-            // Not kept: links and timers recover from the freeze.
-            measure(plan.cases.get(0));
+            plan.report.say("warmed up for %.0f s", plan.timing.warmUp(ring.daemons(), this::measureAll));
         } else {
             start();
         }

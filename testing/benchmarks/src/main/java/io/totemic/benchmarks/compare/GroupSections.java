@@ -16,6 +16,7 @@ import io.totemic.systemtests.harness.RingOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The sections of {@code bench all} that multicast to a group. */
@@ -57,29 +58,22 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
                 samples -> latencies(rates(new RivalTable().of(samples, TOTEMIC, COROSYNC))));
     }
 
-    /** Applications in the JVMs of their nodes. */
-    public Section embedded() {
-        final GroupEntrant.Plan plan =
-                new GroupEntrant.Plan(Network.DIRECT, List.of(SMALL, MEDIUM, LARGE, SINGLE), false, timing, report);
-        return new Section(
-                List.of(
-                        new GroupEntrant(TOTEMIC, Contender.TOTEMIC, plan, this::members),
-                        new GroupEntrant(JGROUPS.get(0), Contender.JGROUPS_TCP, plan, this::jgroups),
-                        new GroupEntrant(JGROUPS.get(1), Contender.JGROUPS_TCP, plan, hosts -> jgroups(hosts)
-                                .tuned())),
-                samples -> messageRows(new RivalTable().of(samples, TOTEMIC, JGROUPS)));
-    }
-
-    /** The same on this build and on the one in {@code home}. */
-    public Section baseline(final Path home) {
-        final GroupEntrant.Plan plan =
-                new GroupEntrant.Plan(Network.DIRECT, List.of(SMALL, MEDIUM, LARGE, SINGLE), true, timing, report);
-        return new Section(
-                List.of(
-                        new GroupEntrant(TOTEMIC, Contender.TOTEMIC, plan, this::members),
-                        new GroupEntrant(BASELINE, Contender.TOTEMIC, plan, hosts -> members(hosts)
-                                .ofBuild(home))),
-                samples -> allRows(new RivalTable().of(samples, TOTEMIC, List.of(BASELINE))));
+    /** Applications in the JVMs of their nodes; also on the build in {@code baseline}, if there is one. */
+    public Section embedded(final Optional<Path> baseline) {
+        final List<MeasuredCase> cases = List.of(SMALL, MEDIUM, LARGE, SINGLE);
+        final GroupEntrant.Plan own = new GroupEntrant.Plan(Network.DIRECT, cases, true, timing, report);
+        final GroupEntrant.Plan peer = new GroupEntrant.Plan(Network.DIRECT, cases, false, timing, report);
+        final List<Entrant> entrants = new ArrayList<>(List.of(
+                new GroupEntrant(TOTEMIC, Contender.TOTEMIC, own, this::members),
+                new GroupEntrant(JGROUPS.get(0), Contender.JGROUPS_TCP, peer, this::jgroups),
+                new GroupEntrant(JGROUPS.get(1), Contender.JGROUPS_TCP, peer, hosts -> jgroups(hosts)
+                        .tuned())));
+        baseline.ifPresent(home -> entrants.add(new GroupEntrant(
+                BASELINE, Contender.TOTEMIC, own, hosts -> members(hosts).ofBuild(home))));
+        return new Section(entrants, samples -> {
+            final RivalTable table = messageRows(new RivalTable().of(samples, TOTEMIC, JGROUPS));
+            return baseline.isEmpty() ? table : allRows(table.of(samples, TOTEMIC, List.of(BASELINE)));
+        });
     }
 
     /**

@@ -8,6 +8,7 @@ import io.totemic.benchmarks.turns.Entrant;
 import io.totemic.benchmarks.turns.Network;
 import io.totemic.benchmarks.turns.Timing;
 import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
 import java.io.IOException;
 import java.util.List;
@@ -44,20 +45,24 @@ final class MapEntrant implements Entrant {
         hosts = plan.network.open(name);
         cluster = nodes.apply(hosts);
         cluster.form();
-        final long endNs = System.nanoTime() + (long) (plan.timing.warmUpS() * 1e9);
         measure(FILL);
-        for (int i = 0; System.nanoTime() - endNs < 0; i++) {
-            measure(plan.loads.get(i % plan.loads.size()));
-        }
+        measureAll();
         cluster.setFrozen(true);
+    }
+
+    private void measureAll() throws InterruptedException {
+        for (final Load load : plan.loads) {
+            measure(load);
+        }
     }
 
     @Override
     public void takeTurn(final BiConsumer<String, Double> figures) throws InterruptedException {
         cluster.setFrozen(false);
         cluster.awaitService();
-        // Not kept: links and timers recover from the freeze.
-        measure(plan.loads.get(0));
+        final List<Long> pids =
+                cluster.processes().stream().map(NodeProcess::pid).toList();
+        plan.report.say("warmed up for %.0f s", plan.timing.warmUp(pids, this::measureAll));
         for (final Load load : plan.loads) {
             figures.accept(load.toString(), measure(load) / 1e3);
         }

@@ -21,9 +21,8 @@ import org.jgroups.protocols.raft.RAFT;
 
 /** The sections of {@code bench all} that call a replicated map. */
 public record MapSections(Timing timing, Report report, RingOptions options) {
-    private static final String TOTEMIC = "Totemic";
-
-    private static final String DEFAULTS = "Totemic, defaults";
+    private static final String TOTEMIC = "Totemic, direct callbacks";
+    private static final String LEASED = "Totemic, leased reads";
     private static final String TCP = "Raft, TCP";
     private static final String UDP = "Raft, UDP";
     private static final List<String> RAFT = List.of(TCP, UDP);
@@ -42,23 +41,20 @@ public record MapSections(Timing timing, Report report, RingOptions options) {
                 plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES, MIXED, READS, LOCAL_READS);
         return new Section(
                 List.of(
-                        entrant(
-                                TOTEMIC,
-                                plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES, MIXED, READS),
-                                false),
+                        entrant(TOTEMIC, plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES, READS), false),
                         entrant(TCP, raft, false),
-                        entrant(DEFAULTS, plan(Network.DIRECT, WRITES, READS), false),
+                        entrant(LEASED, plan(Network.DIRECT, WRITES, MIXED, READS), false),
                         entrant(UDP, raft, false)),
                 samples -> writes(samples, "writes")
+                        .rate("linearizable reads", READS.toString())
+                        .of(samples, LEASED, RAFT)
                         .rate("leased reads, against linearizable ones", READS.toString())
                         .rate(
                                 "leased reads, against local ones that may be stale",
                                 READS.toString(),
                                 LOCAL_READS.toString())
                         .rate("writes and leased reads in turn", MIXED.toString())
-                        .of(samples, DEFAULTS, RAFT)
-                        .rate("a map at its defaults: writes, spread", WRITES.toString())
-                        .rate("the same, linearizable reads", READS.toString()));
+                        .rate("writes, with callbacks that may block", WRITES.toString()));
     }
 
     /** Writes that are answered when a majority has synced them. */
@@ -98,7 +94,7 @@ public record MapSections(Timing timing, Report report, RingOptions options) {
         arguments.addAll(
                 isRaft
                         ? List.of("--udp=" + name.equals(UDP))
-                        : List.of("--leased=" + name.equals(TOTEMIC), "--direct=" + name.equals(TOTEMIC)));
+                        : List.of("--leased=" + name.equals(LEASED), "--direct=" + name.equals(TOTEMIC)));
         return new MapEntrant(
                 name, plan, hosts -> new MapCluster(hosts, isRaft ? "raft" : "totemic", arguments, options.isKept()));
     }

@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests.harness;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,24 @@ public record ProcessFigures(long cpuTicks, long atNs) {
 
     /** Of a process, now. */
     public static ProcessFigures of(final long pid) {
-        final String stat = read(Path.of("/proc", String.valueOf(pid), "stat"));
+        return parse(read(Path.of("/proc", String.valueOf(pid), "stat")));
+    }
+
+    /** Processor time that the JIT compilers of a JVM have used. */
+    public static long compilingNs(final long pid) {
+        long ticks = 0;
+        for (final File thread : new File("/proc/" + pid + "/task").listFiles()) {
+            try {
+                final String stat = read(thread.toPath().resolve("stat"));
+                ticks += stat.contains(" CompilerThre") ? parse(stat).cpuTicks : 0;
+            } catch (final UncheckedIOException e) {
+                // The thread has just ended.
+            }
+        }
+        return (long) (ticks * NANOS_PER_TICK);
+    }
+
+    private static ProcessFigures parse(final String stat) {
         // The name of the program may hold blanks; it ends with the last parenthesis.
         final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         final long ticks = Long.parseLong(fields[USER_TIME_FIELD]) + Long.parseLong(fields[USER_TIME_FIELD + 1]);
