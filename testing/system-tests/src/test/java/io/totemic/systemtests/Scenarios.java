@@ -15,8 +15,13 @@ final class Scenarios {
 
     /** Throws, with the broken claims, unless all of them held. */
     static void run(final String command) throws Exception {
+        ((Scenario) parse(command)).call();
+    }
+
+    /** The subcommand that this line names, with its options set. */
+    static Object parse(final String command) {
         final List<CommandLine> parsed =
                 SystemTests.commandLine().parseArgs(command.split(" ", -1)).asCommandLineList();
-        ((Scenario) parsed.get(parsed.size() - 1).getCommand()).call();
+        return parsed.get(parsed.size() - 1).getCommand();
     }
 }

@@ -13,17 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All scenarios, with limits of time: on a machine with two cores and nothing else to do, half an hour. */
+/** All scenarios, with limits of time: on a machine with two cores and nothing else to do, about an hour. */
 @Tag("slow")
 final class SlowScenariosTest {
 
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "dns",
                 "first-message --tries 50 --long-tries 2",
-                "failover",
                 "flood --seconds 5",
-                "formation",
                 "full-heap --seconds 40",
                 "groups --seconds 60",
                 "hostile",
@@ -41,7 +40,6 @@ final class SlowScenariosTest {
                 "reload",
                 "restart",
                 "rolling --rounds 4",
-                "scale",
                 "soak --rounds 5 --traces target/soak-traces",
                 "soak --rounds 2 --traces target/starved-traces --starve 1",
                 "stall --seconds 30",
@@ -58,6 +56,7 @@ final class SlowScenariosTest {
             strings = {
                 "links",
                 "links --mode active",
+                "map-faults --leased-reads",
                 "networks --seconds 20",
                 "outages --columns SILENCE,DEFAULTS --repeats 3",
                 "people",

@@ -1,0 +1,32 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.systemtests.harness.Scenario;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The slow scenarios run rarely, so each build checks that their command lines still exist. */
+final class SlowCommandsTest {
+
+    static Stream<String> commands() {
+        return Arrays.stream(SlowScenariosTest.class.getDeclaredMethods())
+                .map(method -> method.getAnnotation(ValueSource.class))
+                .filter(Objects::nonNull)
+                .flatMap(source -> Arrays.stream(source.strings()));
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void shouldNameAScenario(final String command) {
+        assertThat(Scenarios.parse(command)).isInstanceOf(Scenario.class);
+    }
+}
