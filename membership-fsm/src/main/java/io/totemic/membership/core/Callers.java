@@ -42,7 +42,7 @@ final class Callers {
     /** The same for a JOIN, unless it comes from a ring with which this one wants to merge, or which invites it. */
     boolean isJoinIgnored(final Join join, final long nowNs) {
         return !connectivity.isWanted(join.sender())
-                && !connectivity.isInvitation(join, fsm.installedMembers(), nowNs)
+                && !connectivity.isInvitation(join, nowNs)
                 && isIgnored(join.sender(), nowNs);
     }
 

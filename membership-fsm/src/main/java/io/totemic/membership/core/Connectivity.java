@@ -62,6 +62,11 @@ final class Connectivity {
     private NodeSet announcedHeard = NodeSet.EMPTY;
     private NodeSet keptOut = NodeSet.EMPTY;
 
+    /** The members of the previous ring if this node has been alone since, and the sequence of that ring. */
+    private NodeSet lost = NodeSet.EMPTY;
+
+    private long lostRingSeq;
+
     Connectivity(final MembershipSettings settings) {
         self = settings.self();
         configure(settings);
@@ -83,14 +88,6 @@ final class Connectivity {
     void heard(final NodeId from, final long nowNs) {
         if (peers.containsKey(from)) {
             peers.get(from).heard(nowNs);
-        }
-    }
-
-    /** A JOIN arrived. */
-    void heard(final Join join, final long nowNs) {
-        heard(join.sender(), nowNs);
-        if (peers.containsKey(join.sender())) {
-            peers.get(join.sender()).joined(join.ringSeq());
         }
     }
 
@@ -256,18 +253,22 @@ final class Connectivity {
         return partner != null && partner.members().contains(node);
     }
 
+    /** This node is about to go from one ring to the next. */
+    void onRingChange(final RingId previous, final NodeSet before, final NodeSet members) {
+        lost = members.size() == 1 ? before.minus(self) : NodeSet.EMPTY;
+        lostRingSeq = previous.seq();
+    }
+
     /**
-     * Whether a larger ring has ended to admit this node. Quarantine can be one-sided: a node that was paused hears the
-     * JOINs that excluded it, but was not heard itself. If it ignored the others, they would wait in GATHER.
+     * Whether the nodes that this one has just lost have ended a later ring to admit it again. Quarantine can be
+     * one-sided: a node that was paused hears the JOINs that excluded it, but was not heard itself. If it ignored the
+     * others, they would wait in GATHER. It follows only once, so that rings still settle while links are missing.
      */
-    boolean isInvitation(final Join join, final NodeSet members, final long nowNs) {
-        final Peer peer = peers.get(join.sender());
-        final NodeSet candidates = join.procList().minus(join.failedList());
-        return peer != null
-                && peer.hasMovedOn()
-                && !isWaiting(peer, nowNs)
-                && candidates.contains(self)
-                && candidates.minus(members).size() > members.size();
+    boolean isInvitation(final Join join, final long nowNs) {
+        return lost.contains(join.sender())
+                && RingId.isYounger(join.ringSeq(), lostRingSeq)
+                && !isWaiting(peers.get(join.sender()), nowNs)
+                && join.procList().minus(join.failedList()).contains(self);
     }
 
     /** Counts an ignored call. */

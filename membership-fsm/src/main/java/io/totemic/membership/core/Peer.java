@@ -38,8 +38,6 @@ final class Peer {
     private long heardNs = NEVER;
     private MergeDetect received;
     private long reportedNs = NEVER;
-    private long joinRingSeq;
-    private long excludedRingSeq;
     private boolean isQuarantined;
     private int strikes;
     private long memberNs = NEVER;
@@ -77,16 +75,6 @@ final class Peer {
         reportedNs = nowNs;
     }
 
-    /** This peer sent a JOIN from the ring with this sequence. */
-    void joined(final long ringSeq) {
-        joinRingSeq = ringSeq;
-    }
-
-    /** Whether its last JOIN comes from a ring that it has entered since it was excluded. */
-    boolean hasMovedOn() {
-        return RingId.isYounger(joinRingSeq, excludedRingSeq);
-    }
-
     boolean hasShownSince(final long sinceNs) {
         return signNs != NEVER && signNs - sinceNs >= 0;
     }
@@ -116,7 +104,6 @@ final class Peer {
             strikes = 0;
         }
         memberNs = NEVER;
-        excludedRingSeq = joinRingSeq;
         strikes++;
         strikeNs = nowNs;
         isReadmitted = false;

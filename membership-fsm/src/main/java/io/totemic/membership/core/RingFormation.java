@@ -142,7 +142,7 @@ final class RingFormation {
 
     /** Notes what a JOIN or LEAVE says of its sender, and passes it to the state. */
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
-        connectivity.heard(join, nowNs);
+        connectivity.heard(join.sender(), nowNs);
         understanding.heard(join);
         highestRingSeq = RingId.youngerSeq(highestRingSeq, join.ringSeq());
         if (!join.isLeave()) {
@@ -392,6 +392,7 @@ final class RingFormation {
                 plan.left(),
                 plan.left().minus(leavers)));
         understanding.installed(plan, out);
+        connectivity.onRingChange(installedRingId, installedMembers, plan.members());
         connectivity
                 .installed(plan.members(), installedMembers, sets.procList(), leavers, nowNs)
                 .forEach((node, holdNs) -> out.add(new MembershipEffect.Quarantined(node, holdNs)));
