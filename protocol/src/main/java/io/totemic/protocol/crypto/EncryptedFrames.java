@@ -25,7 +25,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * of the target is therefore mixed into the 4 derived bytes of the nonce, so that the tag does not match at any other
  * node.
  *
- * <p>Does not allocate for a frame whose key is known; {@code totemic bench cipher} shows what the cipher implementations
+ * <p>Does not allocate for a frame whose key is known; {@code bench cipher} shows what the cipher implementations
  * allocate. Keeps two keys for each stream of each transmitter: the one that opened the last frame and another one, so
  * that frames with forged epochs cannot displace a key in use. The caller must pass only frames of nodes in the
  * nodelist.

@@ -156,8 +156,13 @@ final class LockHistory implements History {
         count("faults: holders cut off");
         cutOff = clients.get(holders.firstKey()).node();
         final NodeSet others = cluster.all().minus(cutOff);
-        cluster.partition(others).runFor(Duration.ofMillis(random().nextLong(SOON.toMillis())));
-        cluster.pause(cutOff.value(), Duration.ofMillis(1 + random().nextInt(pauseMaxMs)));
+        final long unpausedMs = random().nextLong(SOON.toMillis());
+        cluster.partition(others).runFor(Duration.ofMillis(unpausedMs));
+        // The takeover delay runs from the cut, so a short pause must end within what is left of it.
+        final long pauseMs = 1L + random().nextInt(pauseMaxMs);
+        cluster.pause(
+                cutOff.value(),
+                Duration.ofMillis(hasLongPauses ? pauseMs : Math.min(pauseMs, pauseMaxMs - unpausedMs)));
         cluster.runFor(QUIET);
         if (stateOf(tables, others.asList().get(0), key).holders().contains(cutOff)) {
             mistakes.add("Takeover: " + key + " still belongs to node " + cutOff + ", which is cut off");
