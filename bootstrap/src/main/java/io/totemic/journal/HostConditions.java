@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
-    private volatile LinkState link = new LinkState(Map.of(), "", List.of());
+    private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of());
     private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";

@@ -36,6 +36,7 @@ import io.totemic.totem.core.TotemSettings;
 import io.totemic.totem.keys.core.KeyAgreement;
 import io.totemic.totem.link.LinkAddresses;
 import io.totemic.totem.link.LinkPlan;
+import io.totemic.totem.link.LinkState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -204,10 +205,12 @@ public record NodeSettings(
      * Why this node cannot have the address that {@code next} has for it; empty if it can, or if it has that address.
      * May block, see {@link AeronLinks#refusalOf}.
      */
-    Optional<String> addressRefusal(final ClusterConfig next) {
+    Optional<String> addressRefusal(final ClusterConfig next, final LinkState state) {
         return next.nodeList().find(self.nodeId()).flatMap(node -> next.links().all().stream()
                 .filter(link -> !isListening(node.addressOn(link.number()), link.port()))
-                .flatMap(link -> AeronLinks.refusalOf(node.addressOn(link.number()), link.port()).stream())
+                .flatMap(link -> AeronLinks.refusalOf(
+                        node.addressOn(link.number()), link.port(), port -> state.holds(link.number(), port))
+                        .stream())
                 .findFirst());
     }
 

@@ -254,7 +254,7 @@ public final class NodeStarter {
                 .thenCombineAsync(
                         node.settings(),
                         (refusal, settings) -> refusal.isEmpty()
-                                ? settings.addressRefusal(next)
+                                ? settings.addressRefusal(next, journal.host().links())
                                         .map(reason -> "node " + self() + " " + reason)
                                         .orElse("")
                                 : refusal,

@@ -92,6 +92,12 @@ final class ChangingNodesTest {
         }
         change(moved, 1, 2, 3);
         send();
+
+        assertThat(refusalOf(three))
+                .as("the way back, to a port that node 2 still holds")
+                .isEmpty();
+        change(three, 1, 2, 3);
+        send();
         assertThat(rings()).as("node 4 has left").isEqualTo(firstRings + 2);
     }
 

@@ -29,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
@@ -154,8 +155,17 @@ public final class AeronLinks implements Links {
      * @param host host name or address literal
      */
     public static Optional<String> refusalOf(final String host, final int port) {
+        return refusalOf(host, port, address -> false);
+    }
+
+    /** The same for a running node, to which the ports that it holds itself are no obstacle. */
+    public static Optional<String> refusalOf(
+            final String host, final int port, final Predicate<InetSocketAddress> isHeld) {
         try (DatagramChannel socket = DatagramChannel.open()) {
-            socket.bind(new InetSocketAddress(PeerAddresses.ownAmong(List.of(InetAddress.getAllByName(host))), port));
+            final InetAddress own = PeerAddresses.ownAmong(List.of(InetAddress.getAllByName(host)));
+            final InetSocketAddress wanted = new InetSocketAddress(own, port);
+            // A port stays held when its address is taken from the host.
+            socket.bind(isHeld.test(wanted) ? new InetSocketAddress(own, 0) : wanted);
             return Optional.empty();
         } catch (final UnknownHostException unknown) {
             return Optional.of("cannot resolve " + host);

@@ -16,7 +16,9 @@ import io.totemic.totem.link.core.PathSearch;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -235,7 +237,11 @@ final class LinkPort implements AutoCloseable {
     }
 
     private void report() {
-        final LinkState state = new LinkState(addresses().resolved(), problem(), monitor.statuses());
+        final Map<InetSocketAddress, Integer> ports = new HashMap<>();
+        for (final UdpLink link : links) {
+            link.socket().held().forEach(port -> ports.put(port, link.number()));
+        }
+        final LinkState state = new LinkState(addresses().resolved(), problem(), monitor.statuses(), ports);
         if (!state.equals(reported)) {
             reported = state;
             stateListener.accept(state);

@@ -54,6 +54,7 @@ final class LinkSocket implements AutoCloseable {
     private DatagramChannel socket;
     private DatagramChannel group;
     private DatagramChannel former;
+    private InetSocketAddress formerOwn;
     private long formerUntilNs;
     private boolean isFormerUsed;
     private InetSocketAddress own;
@@ -85,6 +86,11 @@ final class LinkSocket implements AutoCloseable {
         return own;
     }
 
+    /** {@link #own}, and the former address while it is kept. */
+    Stream<InetSocketAddress> held() {
+        return Stream.of(own, formerOwn).filter(Objects::nonNull);
+    }
+
     /**
      * Opens the port if this host has the address; otherwise logs that once and returns false. If the port was open at
      * another address, frames are received there too for some time, because peers may still send to it.
@@ -92,6 +98,10 @@ final class LinkSocket implements AutoCloseable {
      * @throws PortTakenException if another process has the port
      */
     boolean open(final InetSocketAddress address, final long nowNs) {
+        if (address.equals(formerOwn)) {
+            // The node moves back, and must not wait for a port that it holds itself.
+            closeFormer();
+        }
         final boolean isIpv6 = address.getAddress() instanceof Inet6Address;
         DatagramChannel opened = null;
         try {
@@ -112,6 +122,7 @@ final class LinkSocket implements AutoCloseable {
             watch.add(opened);
             CloseHelper.quietClose(former);
             former = socket;
+            formerOwn = own;
             formerUntilNs = nowNs + FORMER_KEPT_NS;
             socket = opened;
             own = address;
@@ -150,10 +161,15 @@ final class LinkSocket implements AutoCloseable {
                 formerUntilNs = nowNs + FORMER_KEPT_NS;
                 return;
             }
-            CloseHelper.quietClose(former);
-            former = null;
-            findSources();
+            closeFormer();
         }
+    }
+
+    private void closeFormer() {
+        CloseHelper.quietClose(former);
+        former = null;
+        formerOwn = null;
+        findSources();
     }
 
     /** Whether this host has the address, so that some port can be bound there. */
@@ -275,6 +291,7 @@ final class LinkSocket implements AutoCloseable {
         socket = null;
         group = null;
         former = null;
+        formerOwn = null;
         own = null;
         sources = new DatagramChannel[0];
         watch.forgetClosed();

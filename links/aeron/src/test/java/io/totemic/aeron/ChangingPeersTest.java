@@ -111,6 +111,24 @@ final class ChangingPeersTest {
         }
     }
 
+    /** Regression: the node waited for the port that it held itself, for as long as its peers sent there. */
+    @Test
+    void shouldListenAtItsFormerAddressWhenANodeMovesBack() {
+        try (LinkBench bench = new LinkBench(3, 35453, WINDOW, new MultiDestination())) {
+            for (final int moved : new int[] {2, 0, 2, 0}) {
+                for (int id = 1; id <= 3; id++) {
+                    bench.node(id).change(addresses(3, moved));
+                }
+                bench.turnFor(20);
+                sendFor(bench, 3, 50);
+
+                assertThat(bench.node(2).port().own().getAddress().getHostAddress())
+                        .isEqualTo(addresses(3, moved).get(NodeId.of(2)));
+                assertNothingLost(bench, 3);
+            }
+        }
+    }
+
     @Test
     void shouldGiveUpAnAddressAtWhichNothingArrives() throws IOException {
         final InetSocketAddress old = new InetSocketAddress(InetAddress.getLoopbackAddress(), 35452);

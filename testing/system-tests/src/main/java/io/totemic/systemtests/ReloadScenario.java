@@ -73,6 +73,7 @@ final class ReloadScenario extends Scenario {
         ring.configure(2, configuration(3).replace("token: 1000", "token: -5"));
         final String refusal = claimReload(1, "Refused");
         report().claim(refusal.contains("node 2") && refusal.contains("totem.token is -5"), "the mistake is named");
+        report().claim(!refusal.contains("node 3"), "node 3 could go back to its former address");
         claimVotes(4);
         write(changed);
         Thread.sleep(2_000);

@@ -6,6 +6,7 @@ package io.totemic.totem.link;
 
 import io.totemic.protocol.NodeId;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +22,22 @@ import java.util.stream.Collectors;
  * @param addresses of the nodes whose names have been resolved, this one included, on the lowest link
  * @param problem why this node has no port; empty if it has one
  * @param links each link to each peer, ordered by link and peer
+ * @param ports the ports that this node holds, at former addresses too, each with the number of its link
  */
-public record LinkState(Map<NodeId, InetAddress> addresses, String problem, List<LinkStatus> links) {
+public record LinkState(
+        Map<NodeId, InetAddress> addresses,
+        String problem,
+        List<LinkStatus> links,
+        Map<InetSocketAddress, Integer> ports) {
     public LinkState {
         addresses = Map.copyOf(addresses);
         links = List.copyOf(links);
+        ports = Map.copyOf(ports);
+    }
+
+    /** Whether this link holds this port. */
+    public boolean holds(final int link, final InetSocketAddress port) {
+        return Integer.valueOf(link).equals(ports.get(port));
     }
 
     /** Whether there are several links. */
