@@ -116,12 +116,13 @@ public final class DemoCommand implements Callable<Integer> {
 
     private static void stayUp(final DemoPlan plan, final DemoCluster cluster, final Narrator narrator)
             throws InterruptedException {
-        narrator.say("the ring stays up until Ctrl-C:");
+        narrator.say("the ring stays up, and each node shows it on a page:");
         for (final DemoChild child : cluster.children()) {
             narrator.detail(
-                    "%s  http://%s/cluster/members",
-                    child.name(), plan.http(child.node()).address());
+                    "%s  http://%s/", child.name(), plan.http(child.node()).address());
         }
+        narrator.detail("as JSON: curl http://%s/cluster/members", plan.http(1).address());
+        narrator.detail("Ctrl-C ends all nodes");
         cluster.watch();
     }
 

@@ -1,0 +1,108 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first command of the README, as a process. */
+@Tag("full")
+final class DemoTest {
+
+    private static final int NODES = 3;
+    private static final Pattern ADDRESS = Pattern.compile("http://\\S+");
+    private static final String LAST_LINE = "Ctrl-C ends";
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldPassItsChecksNameThePagesAndLeaveNoNodeBehind() throws Exception {
+        final Path output = directory.resolve("output");
+        final Process demo = new ProcessBuilder(JavaProcess.command(List.of(
+                        "demo",
+                        "--port",
+                        String.valueOf(LoneNode.freeUdpPort()),
+                        "--http-port",
+                        String.valueOf(freeTcpPorts()))))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            final String story = awaitLastLine(demo, output);
+            final List<String> addresses =
+                    ADDRESS.matcher(story).results().map(MatchResult::group).toList();
+            final List<ProcessHandle> nodes = demo.children().toList();
+
+            assertThat(story).contains("all checks passed", LAST_LINE);
+            assertThat(addresses).hasSize(NODES + 1);
+            for (final String page : addresses.subList(0, NODES)) {
+                assertThat(get(page)).contains("<title>Totemic</title>");
+            }
+            assertThat(get(addresses.get(NODES))).contains("127.0.0.1", "127.0.0.2", "127.0.0.3");
+
+            demo.destroy();
+
+            assertThat(demo.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(demo.exitValue()).isEqualTo(ExitStatus.OK);
+            assertThat(nodes).hasSizeGreaterThanOrEqualTo(NODES).noneMatch(ProcessHandle::isAlive);
+        } finally {
+            demo.descendants().forEach(ProcessHandle::destroyForcibly);
+            demo.destroyForcibly();
+        }
+    }
+
+    private static String awaitLastLine(final Process demo, final Path output)
+            throws IOException, InterruptedException {
+        final long endNs = System.nanoTime() + LIMIT.toNanos();
+        boolean hasEnded = false;
+        while (!hasEnded
+                && System.nanoTime() - endNs < 0
+                && !Files.readString(output).contains(LAST_LINE)) {
+            hasEnded = demo.waitFor(100, TimeUnit.MILLISECONDS);
+        }
+        return Files.readString(output);
+    }
+
+    private static String get(final String address) throws IOException, InterruptedException {
+        final HttpRequest request =
+                HttpRequest.newBuilder(URI.create(address)).timeout(LIMIT).build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
+    /** The first of a row of free ports, below those that the kernel hands out. */
+    private static int freeTcpPorts() {
+        int row = 0;
+        int port = 27_626;
+        for (; row < NODES; port++) {
+            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                row = socket.isBound() ? row + 1 : 0;
+            } catch (final IOException taken) {
+                row = 0;
+            }
+        }
+        return port - NODES;
+    }
+}
