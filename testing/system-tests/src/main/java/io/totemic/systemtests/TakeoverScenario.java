@@ -83,7 +83,7 @@ final class TakeoverScenario extends Scenario {
     @Override
     protected String title() {
         Namespaces.requirePossible();
-        return "Interruptions on " + NODES + " nodes at default settings";
+        return "Interruptions on " + NODES + " nodes " + (isShort ? "with short timeouts" : "at default settings");
     }
 
     @Override
@@ -229,9 +229,9 @@ final class TakeoverScenario extends Scenario {
         final long healedNs = System.nanoTime();
         hosts.heal();
         ring.awaitRing();
-        healed.add(new Span(healedNs, System.nanoTime()));
         report().say("node %d connected again: one ring after %.0f ms", node, (System.nanoTime() - healedNs) / 1e6);
         Thread.sleep(CALM_MS);
+        healed.add(new Span(healedNs, System.nanoTime()));
     }
 
     private void conclude() throws Exception {
@@ -240,7 +240,8 @@ final class TakeoverScenario extends Scenario {
         final List<CountHistory.Silence> silences = history.silencesLongerThan(0);
         Map.of("killed", killed, "restarted", restarted, "connected again", healed)
                 .forEach((what, spans) -> spans.forEach(span -> silences.stream()
-                        .filter(silence -> span.overlaps(silence.fromNs(), silence.toNs()))
+                        // One that ends later belongs to the next disturbance.
+                        .filter(silence -> span.overlaps(silence.toNs(), silence.toNs()))
                         .mapToLong(CountHistory.Silence::lengthNs)
                         .max()
                         .ifPresent(longest -> record(what + ": nobody writes", longest))));

@@ -210,13 +210,14 @@ public final class NodeProcess {
 
     /** SIGKILL; returns when the process is gone. */
     public void kill() throws InterruptedException {
-        process.destroyForcibly();
+        beginToKill();
         process.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
     }
 
-    /** SIGTERM; does not wait. */
+    /** SIGTERM; does not wait, and what the process reports while it ends is still read. */
     public void terminate() {
-        process.destroy();
+        // Process.destroy would also close the pipes.
+        process.toHandle().destroy();
     }
 
     /**
