@@ -30,7 +30,9 @@ record DaemonCases(Site site, Namespaces network) {
         site.expect(site.tool(1, "quorumtool -s"), "Expected votes: 3");
         network.heal();
         awaitQuorum(1, "1 2 3", "Yes");
-        site.await(() -> site.identityOf(1).toString(), site.identityOf(2).toString());
+        site.await(
+                new Site.Question("identity of node 1", () -> site.identityOf(1).toString()),
+                site.identityOf(2).toString());
     }
 
     /** Under another name it is a new cluster. Under the same one, the operator must say that the others are gone. */
@@ -80,8 +82,10 @@ record DaemonCases(Site site, Namespaces network) {
         site.startDaemons(2);
         site.await(site.log(2), "Received config version (4) is different than my config version (3)! Exiting");
         site.await(
-                () -> "alive: " + site.process(1).isAlive() + " "
-                        + site.process(2).isAlive(),
+                new Site.Question(
+                        "nodes 1 and 2",
+                        () -> "alive: " + site.process(1).isAlive() + " "
+                                + site.process(2).isAlive()),
                 "alive: true false");
     }
 

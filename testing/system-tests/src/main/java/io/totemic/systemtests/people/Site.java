@@ -33,8 +33,16 @@ final class Site extends Cluster {
     private static final long POLL_MS = 200;
 
     /** Something that can be asked again. */
-    interface Question {
-        String ask() throws InterruptedException;
+    record Question(String subject, Answers answers) {
+
+        String ask() throws InterruptedException {
+            return answers.next();
+        }
+    }
+
+    /** Gives the answer of the moment. */
+    interface Answers {
+        String next() throws InterruptedException;
     }
 
     private final Hosts hosts;
@@ -151,25 +159,27 @@ final class Site extends Cluster {
 
     /** A command for the application on this node. */
     Question call(final int node, final String command) {
-        return () -> String.join(" ", process(node).ask(command, "SAID").fields());
+        return new Question(
+                "node " + node + ", " + command,
+                () -> String.join(" ", process(node).ask(command, "SAID").fields()));
     }
 
     /** A command of {@code totemic} on this host, with single blanks in its output. */
     Question tool(final int node, final String line) {
-        return () -> {
+        return new Question("node " + node + ", totemic " + line, () -> {
             final Commands.Output output = Commands.run(on(node, Commands.totemic(line.split(" ", -1))), directory());
             return output.text().replaceAll("\\s+", " ") + " (status " + output.status() + ")";
-        };
+        });
     }
 
     Question log(final int node) {
         final NodeProcess process = process(node);
-        return () -> String.join("\n", process.log());
+        return new Question("log of node " + node, () -> String.join("\n", process.log()));
     }
 
     /** Claims that the answer has this text. */
     void expect(final Question question, final String text) throws InterruptedException {
-        claim(question.ask(), text);
+        claim(question, question.ask(), text);
     }
 
     /** Claims that it has this text in time. */
@@ -180,11 +190,11 @@ final class Site extends Cluster {
             Thread.sleep(POLL_MS);
             answer = question.ask();
         }
-        claim(answer, text);
+        claim(question, answer, text);
     }
 
-    private void claim(final String answer, final String text) {
-        report.claim(answer.contains(text), "%s", text);
+    private void claim(final Question question, final String answer, final String text) {
+        report.claim(answer.contains(text), "%s: has '%s'", question.subject(), text.strip());
         ScenarioFailure.unless(answer.contains(text), "expected " + text + ", but got " + answer);
     }
 
