@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class RingLoop extends AbstractExecutorService implements RingTime, Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RingLoop.class);
+    private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
     private static final int RUNNING = 0;
     private static final int SHUTDOWN = 1;
     private static final int TERMINATED = 2;
@@ -477,7 +478,7 @@ public final class RingLoop extends AbstractExecutorService implements RingTime,
 
     private static long collectionTimeMs() {
         long totalMs = 0;
-        for (final GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+        for (final GarbageCollectorMXBean collector : COLLECTORS) {
             totalMs += Math.max(0, collector.getCollectionTime());
         }
         return totalMs;
