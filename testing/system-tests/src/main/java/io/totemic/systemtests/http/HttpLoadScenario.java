@@ -25,6 +25,7 @@ public final class HttpLoadScenario extends LoadedRingScenario {
 
     private static final int SERVING = 1;
     private static final int MESSAGE_BYTES = 1000;
+    private static final int TURNS = 3;
     private static final int DEAF_LISTENERS = 5;
     private static final int WITHOUT_PAUSE = 1_000_000;
     private static final double ALLOWED_RATIO = 1.3;
@@ -46,7 +47,7 @@ public final class HttpLoadScenario extends LoadedRingScenario {
     @Option(
             names = "--seconds",
             defaultValue = "60",
-            description = "How long the member serves; each other part takes a third of it.")
+            description = "How long the member serves, in three turns. The other cluster serves as long.")
     private int seconds;
 
     @Option(names = "--warm-up", defaultValue = "60", description = "Seconds of requests for the compilers.")
@@ -54,7 +55,8 @@ public final class HttpLoadScenario extends LoadedRingScenario {
 
     @Override
     protected String title() {
-        ScenarioFailure.unless(requests >= 1 && seconds >= 3, "--requests must be at least 1, --seconds at least 3");
+        ScenarioFailure.unless(
+                requests >= 1 && seconds >= TURNS, "--requests must be at least 1, --seconds at least 3");
         return "HTTP: " + listeners + " listeners and " + requests + " requests/s, while each node sends "
                 + (rate == Traffic.SATURATING ? "without pause" : rate + " messages/s");
     }
@@ -72,11 +74,18 @@ public final class HttpLoadScenario extends LoadedRingScenario {
             traffic.write(rate, MESSAGE_BYTES);
             warmUp(memberPort, outsiderPort);
 
-            final Traffic.Action rest = () -> TimeUnit.SECONDS.sleep(seconds / 3);
+            final Traffic.Action rest = () -> TimeUnit.SECONDS.sleep(seconds / TURNS);
             final Histogram without = measure(ring, traffic, "without HTTP", rest);
-            final double emptyUs = p99Us(ring, traffic, "at an empty server", empty.port(), seconds / 3);
-            final double outsiderUs = p99Us(ring, traffic, "at another cluster", outsiderPort, seconds / 3);
-            final double memberUs = p99Us(ring, traffic, "at the member", memberPort, seconds);
+            final double emptyUs = Histograms.micros(serve(ring, traffic, "at an empty server", empty.port()), 99);
+            // In turns and equally long, so that both meet the same disturbances of a shared host.
+            final Histogram outsider = serve(ring, traffic, "at another cluster", outsiderPort);
+            final Histogram member = serve(ring, traffic, "at the member", memberPort);
+            for (int turn = 1; turn < TURNS; turn++) {
+                outsider.add(serve(ring, traffic, "at another cluster", outsiderPort));
+                member.add(serve(ring, traffic, "at the member", memberPort));
+            }
+            final double outsiderUs = Histograms.micros(outsider, 99);
+            final double memberUs = Histograms.micros(member, 99);
             without.add(measure(ring, traffic, "without HTTP again", rest));
 
             final double withoutUs = Histograms.micros(without, 99);
@@ -112,8 +121,9 @@ public final class HttpLoadScenario extends LoadedRingScenario {
         }
     }
 
-    private double p99Us(final Ring ring, final Traffic traffic, final String what, final int port, final int lengthS)
+    private Histogram serve(final Ring ring, final Traffic traffic, final String what, final int port)
             throws Exception {
+        final int lengthS = seconds / TURNS;
         try (Listeners listening = new Listeners(port, listeners, LIVE, EVENTS);
                 RequestLoad load = new RequestLoad(port, requests)) {
             final long startNs = System.nanoTime();
@@ -126,7 +136,7 @@ public final class HttpLoadScenario extends LoadedRingScenario {
                             "%.0f requests/s were answered, listeners read %d bytes/s",
                             perSecond,
                             bytes.get() / lengthS);
-            return Histograms.micros(rotation, 99);
+            return rotation;
         }
     }
 
