@@ -122,7 +122,9 @@ final class ScaleCommand extends Scenario {
                         measured.meanPerSecond(),
                         Histograms.micros(measured.rotation(), 50),
                         Histograms.micros(measured.rotation(), 99)));
-                traffic.claimAllInOneSequence();
+                if (writers > 0) {
+                    traffic.claimAllInOneSequence();
+                }
             }
             final String after = ring.awaitRing().ringId();
             report().claim(after.equals(before), "ring %s before, ring %s after", before, after);

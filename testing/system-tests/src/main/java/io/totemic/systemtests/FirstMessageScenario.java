@@ -12,6 +12,7 @@ import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.harness.Traffic;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,6 +25,7 @@ final class FirstMessageScenario extends LoadedRingScenario {
 
     private static final double ALLOWED_MEDIAN_MICROS = 5_000;
     private static final double ALLOWED_P99_MICROS = 10_000;
+    private static final int WARM_UP_RATE = 500;
 
     @Option(
             names = "--tries",
@@ -48,6 +50,9 @@ final class FirstMessageScenario extends LoadedRingScenario {
             description = "From message to message in ms, for the second part.")
     private long intervalMs;
 
+    @Option(names = "--warm-up", defaultValue = "40", description = "Seconds of load for the compilers.")
+    private int warmUpS;
+
     @Option(names = "--bytes", defaultValue = "100", description = "Length of a message.")
     private int bytes;
 
@@ -62,8 +67,12 @@ final class FirstMessageScenario extends LoadedRingScenario {
 
     @Override
     protected void disturb(final Ring ring, final Traffic traffic) throws Exception {
-        // A process that has just started is still compiling what a message runs through.
-        times(ring, "warming up, every 2 ms", 500, 2);
+        // Until the path of a message is compiled, the token waits for the time slices of the compilers.
+        times(ring, "just started, every 20 ms", 100, 20);
+        traffic.write(WARM_UP_RATE, bytes);
+        TimeUnit.SECONDS.sleep(warmUpS);
+        traffic.claimDelivered();
+        times(ring, "warming up, every 2 ms", 1_000, 2);
         final Histogram first = times(ring, "first after " + idleMs + " ms", tries, idleMs);
         times(ring, "first after 10000 ms", longTries, 10_000);
 
@@ -105,7 +114,7 @@ final class FirstMessageScenario extends LoadedRingScenario {
             Histograms.record(histogram, longestNs);
         }
         if (count > 0) {
-            report().row("%-24s %s", what, Histograms.summary(histogram));
+            report().row("%-26s %s", what, Histograms.summary(histogram));
         }
         return histogram;
     }

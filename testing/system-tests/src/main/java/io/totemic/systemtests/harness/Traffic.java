@@ -207,7 +207,10 @@ public final class Traffic {
                 .forEach(process -> sequences.add(String.join(
                         " messages, hash ",
                         process.last("SEQUENCE").orElseThrow().fields())));
-        report.claim(sequences.size() == 1, "one sequence at all nodes: %s", String.join("; ", sequences));
+        report.claim(
+                sequences.size() == 1 && !sequences.iterator().next().startsWith("0 "),
+                "one sequence at all nodes: %s",
+                String.join("; ", sequences));
     }
 
     /** Claims that nodes that went from one ring to the same next one received the same in between, in all lives. */
