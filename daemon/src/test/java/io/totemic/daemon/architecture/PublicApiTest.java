@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Shows in review what changes for applications: {@code docs/api.txt} lists the whole {@link PublicApi}. An intended
- * change is written there with {@code -Dtotemic.writePages=true}.
+ * addition is written there with {@code -Dtotemic.writePages=true}; a removal is refused.
  */
 final class PublicApiTest {
 
@@ -28,6 +28,7 @@ final class PublicApiTest {
     @Test
     void shouldChangeOnlyTogetherWithItsPage() throws IOException {
         final String api = String.join("\n", API.lines()) + "\n";
+        assertKeeps(FILE);
         if (Boolean.getBoolean("totemic.writePages")) {
             Files.writeString(FILE, api);
         }
@@ -40,7 +41,11 @@ final class PublicApiTest {
     /** That list is never written again. */
     @Test
     void shouldKeepAllThatWasPromised() throws IOException {
-        final Set<String> lost = promisesIn(Files.readAllLines(Path.of("src/test/resources/api-d4f8d159.txt")));
+        assertKeeps(Path.of("src/test/resources/api-d4f8d159.txt"));
+    }
+
+    private static void assertKeeps(final Path list) throws IOException {
+        final Set<String> lost = promisesIn(Files.readAllLines(list));
         assertThat(lost).hasSizeGreaterThan(1_000);
 
         lost.removeAll(promisesIn(API.lines()));
