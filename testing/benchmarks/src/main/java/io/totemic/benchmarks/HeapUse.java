@@ -8,8 +8,12 @@ import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordedFrame;
@@ -37,9 +41,18 @@ record HeapUse(double bytesPerMessage, Map<String, Long> percentByOwner, int pau
         final Map<String, Long> byOwner = new TreeMap<>();
         int pauses = 0;
         long longestPauseMs = 0;
-        for (final RecordedEvent event : RecordingFile.readAllEvents(file)) {
+        final Set<Long> sampledThreads = new HashSet<>();
+        final List<RecordedEvent> events = new ArrayList<>(RecordingFile.readAllEvents(file));
+        events.sort(Comparator.comparing(RecordedEvent::getStartTime));
+        for (final RecordedEvent event : events) {
             switch (event.getEventType().getName()) {
-                case "jdk.ObjectAllocationSample" -> byOwner.merge(ownerOf(event), event.getLong("weight"), Long::sum);
+                case "jdk.ObjectAllocationSample" -> {
+                    // The first sample of a thread weighs all that it has allocated before the recording.
+                    if (event.getThread() != null
+                            && !sampledThreads.add(event.getThread().getId())) {
+                        byOwner.merge(ownerOf(event), event.getLong("weight"), Long::sum);
+                    }
+                }
                 case "jdk.GarbageCollection" -> {
                     pauses++;
                     longestPauseMs = Math.max(
@@ -57,7 +70,7 @@ record HeapUse(double bytesPerMessage, Map<String, Long> percentByOwner, int pau
 
     private static void jcmd(final long pid, final String... words) throws InterruptedException {
         final List<String> command =
-                new java.util.ArrayList<>(List.of(System.getProperty("java.home") + "/bin/jcmd", String.valueOf(pid)));
+                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/jcmd", String.valueOf(pid)));
         command.addAll(List.of(words));
         final Commands.Output output = Commands.run(command, Path.of("."));
         ScenarioFailure.unless(output.status() == 0, "the flight recorder refuses: " + output.text());
