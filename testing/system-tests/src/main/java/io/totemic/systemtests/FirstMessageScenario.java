@@ -68,7 +68,8 @@ final class FirstMessageScenario extends LoadedRingScenario {
     @Override
     protected void disturb(final Ring ring, final Traffic traffic) throws Exception {
         // Until the path of a message is compiled, the token waits for the time slices of the compilers.
-        times(ring, "just started, every 20 ms", 100, 20);
+        final boolean isPromptAtOnce = isPrompt(times(ring, "just started, every 20 ms", 100, 20));
+        report().say("on nodes that have just started, the goal is %s", isPromptAtOnce ? "met" : "MISSED");
         traffic.write(WARM_UP_RATE, bytes);
         TimeUnit.SECONDS.sleep(warmUpS);
         traffic.claimDelivered();
@@ -83,11 +84,16 @@ final class FirstMessageScenario extends LoadedRingScenario {
         claimPrompt(spaced, intervalMs);
     }
 
+    private static boolean isPrompt(final Histogram times) {
+        return Histograms.micros(times, 50) <= ALLOWED_MEDIAN_MICROS
+                && Histograms.micros(times, 99) <= ALLOWED_P99_MICROS;
+    }
+
     private void claimPrompt(final Histogram first, final long pauseMs) {
         final double median = Histograms.micros(first, 50);
         final double p99 = Histograms.micros(first, 99);
         report().claim(
-                        median <= ALLOWED_MEDIAN_MICROS && p99 <= ALLOWED_P99_MICROS,
+                        isPrompt(first),
                         "first message after %d ms: median %.0f us, allowed %.0f; p99 %.0f us, allowed %.0f",
                         pauseMs,
                         median,

@@ -101,7 +101,11 @@ final class HostileScenario extends Scenario {
                 thread.join();
             }
             final String after = ring.awaitMembers().ringId();
-            report().claim(after.equals(before) || noiseThreads > 1, "ring %s before, ring %s after", before, after);
+            if (noiseThreads > 1) {
+                report().say("ring %s before, ring %s after", before, after);
+            } else {
+                report().claim(after.equals(before), "ring %s before, ring %s after", before, after);
+            }
             traffic.claimDelivered();
             traffic.claimNoFaults();
             report().claim(ring.exceptions().isEmpty(), "exceptions in the logs: %s", ring.exceptions());

@@ -118,12 +118,12 @@ final class SoakScenario extends Scenario {
             ring.kill(victim);
             ring.awaitRing();
             final long ringMs = System.currentTimeMillis() - killedMs;
-            report().claim(
-                            ringMs <= RING_ALLOWED_MS || starveSeed != null,
-                            "round %d: node %d killed, new ring after %d ms",
-                            round,
-                            victim,
-                            ringMs);
+            final String outcome = "round " + round + ": node " + victim + " killed, new ring after " + ringMs + " ms";
+            if (starveSeed == null) {
+                report().claim(ringMs <= RING_ALLOWED_MS, "%s", outcome);
+            } else {
+                report().say("%s", outcome);
+            }
         }
         Thread.sleep(WRITING_MS);
         if (starveSeed == null) {

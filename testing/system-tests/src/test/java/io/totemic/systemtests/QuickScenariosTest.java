@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** In every build: no limits of time, which a busy machine would break. */
+/** In each run of CI: no limits of time, which a busy machine would break. */
 @Tag("full")
 final class QuickScenariosTest {
 

@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.systemtests.harness.Scenario;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,5 +31,15 @@ final class SlowCommandsTest {
     @MethodSource("commands")
     void shouldNameAScenario(final String command) {
         assertThat(Scenarios.parse(command)).isInstanceOf(Scenario.class);
+    }
+
+    @Test
+    void shouldLeaveOutNoScenario() {
+        final List<String> scenarios = SystemTests.commandLine().getSubcommands().entrySet().stream()
+                .filter(command -> command.getValue().getCommand() instanceof Scenario)
+                .map(Map.Entry::getKey)
+                .toList();
+
+        assertThat(commands().map(command -> command.split(" ", 2)[0])).hasSameElementsAs(scenarios);
     }
 }

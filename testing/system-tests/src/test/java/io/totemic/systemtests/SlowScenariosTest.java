@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.totemic.systemtests.harness.LoopDisk;
 import io.totemic.systemtests.harness.Namespaces;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,10 +70,11 @@ final class SlowScenariosTest {
         Scenarios.run(command);
     }
 
-    @Test
-    void shouldKeepADurableMapThroughPowerFailures() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = "blackout --rounds 10")
+    void shouldKeepItsClaimsOnLoopDevices(final String command) throws Exception {
         assumeTrue(LoopDisk.isPossible(), "needs root, and loop devices");
 
-        Scenarios.run("blackout --rounds 10");
+        Scenarios.run(command);
     }
 }
