@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.protocol;
+
+import java.util.Locale;
+
+/** How a node that still runs holds up the others. Later builds may add constants. */
+public enum Symptom {
+    /** The node's disk does not take the sequence number of a new ring. */
+    RING_NOT_STORED("cannot store the sequence number of a new ring", "check the disk of its state directory"),
+
+    /** The node's disk does not take a change of nodes or votes. */
+    ROSTER_NOT_STORED("cannot store a change of nodes or votes", "check the disk of its state directory"),
+
+    /** A replica on the node does not take part in the agreement on the most recent state. */
+    REPLICA_DOES_NOT_REPORT(
+            "has a replica that does not report its state", "look for a state machine or callback that blocks there");
+
+    private final String description;
+    private final String remedy;
+
+    Symptom(final String description, final String remedy) {
+        this.description = description;
+        this.remedy = remedy;
+    }
+
+    /** What is wrong, as the rest of a sentence that begins with the node. */
+    public String description() {
+        return description;
+    }
+
+    /** What an operator can do about it. */
+    public String remedy() {
+        return remedy;
+    }
+
+    /** The name in metrics and JSON, such as {@code ring_not_stored}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
