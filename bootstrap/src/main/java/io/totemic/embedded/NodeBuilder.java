@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +46,7 @@ public final class NodeBuilder {
     private static final String SILENCE = "totemic.cluster.totemic.silence";
     private static final int SILENCE_MS = 900;
     private static final int KEY_BYTES = 128;
+    private static final Set<String> OFF = Set.of("no", "off", "false", "0");
 
     /** One key of each {@code reference.conf} that a shaded jar may have dropped. */
     private static final List<String> REFERENCE_KEYS =
@@ -54,6 +56,7 @@ public final class NodeBuilder {
     private final SortedMap<Integer, String> peers = new TreeMap<>();
     private Config further = ConfigFactory.empty();
     private String self;
+    private boolean isForTests;
     private Function<Totemic, CompletionStage<Done>> starter = Totemic::start;
 
     NodeBuilder(final String clusterName) {
@@ -120,6 +123,7 @@ public final class NodeBuilder {
     @InternalApi
     public NodeBuilder startedBy(final Function<Totemic, CompletionStage<Done>> other) {
         starter = other;
+        isForTests = true;
         return this;
     }
 
@@ -132,16 +136,18 @@ public final class NodeBuilder {
      * Starts the node. Returns when its port is open, without waiting for the others; with {@link #dns}, when enough
      * nodes are listed. Throws what {@link Totemic#start()} fails with.
      *
-     * @throws IllegalStateException if nodes or key are missing, or the thread is interrupted
+     * @throws IllegalStateException if nodes or key are missing, if there is a key although encryption is turned off,
+     *     or if the thread is interrupted
      */
     public EmbeddedNode start() {
-        return start(ConfigFactory.defaultOverrides().withFallback(ConfigFactory.defaultApplication()), () -> {});
+        return start(ApplicationConfig.load(), () -> {});
     }
 
     static EmbeddedNode startAlone(final Config config) {
         final byte[] key = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(key);
         final NodeBuilder builder = new NodeBuilder("alone").peers("127.0.0.1").set("totemic.last-will", false);
+        builder.isForTests = true;
         final Path directory;
         try (DatagramSocket free = new DatagramSocket(0)) {
             // Readable only by its owner, and so is a temporary file.
@@ -191,7 +197,7 @@ public final class NodeBuilder {
         // Fewer than three nodes cannot exclude one.
         final Map<String, Integer> defaults =
                 peers.isEmpty() || peers.size() >= 3 ? Map.of(SILENCE, SILENCE_MS) : Map.of();
-        final Config config = ConfigFactory.parseMap(values)
+        final Config config = ConfigFactory.parseMap(values, "a call of the builder")
                 .withFallback(further)
                 .withFallback(application)
                 .withFallback(ConfigFactory.parseMap(defaults))
@@ -207,7 +213,30 @@ public final class NodeBuilder {
         if (Stream.of("key", "keyfile", "secauth").noneMatch(key -> config.hasPath(TOTEM + key))) {
             throw new IllegalStateException("call keyFile(...) or key(...), or unencrypted() for a test");
         }
+        // A test may run unencrypted on top of the application's own configuration, with its key.
+        if (!isForTests) {
+            refuseUnusedKey(config);
+        }
         return config;
+    }
+
+    /** Whoever gives a key expects encryption, so a setting that turns it off is a mistake. */
+    private static void refuseUnusedKey(final Config config) {
+        final Config totem = config.getConfig("totemic.cluster.totem");
+        final boolean isSecauthOff = totem.hasPath("secauth") && OFF.contains(totem.getString("secauth"));
+        final boolean hasCipher = totem.hasPath("crypto_cipher")
+                ? !totem.getString("crypto_cipher").equals("none")
+                : !isSecauthOff;
+        final boolean hasHash = totem.hasPath("crypto_hash")
+                ? !totem.getString("crypto_hash").equals("none")
+                : totem.hasPath("secauth") && !isSecauthOff;
+        if ((totem.hasPath("key") || totem.hasPath("keyfile")) && !hasCipher && !hasHash) {
+            final String setting = isSecauthOff ? "secauth" : "crypto_cipher";
+            throw new IllegalStateException("a key is given, but " + TOTEM + setting + " = " + totem.getString(setting)
+                    + " turns encryption off (from "
+                    + totem.getValue(setting).origin().description()
+                    + "): remove that setting, or the key");
+        }
     }
 
     private static Config reference() {

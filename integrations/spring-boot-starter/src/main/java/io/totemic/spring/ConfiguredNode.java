@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.totemic.embedded.ApplicationConfig;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.embedded.NodeBuilder;
 import io.totemic.management.ManagementServer;
@@ -57,7 +58,7 @@ final class ConfiguredNode {
 
     private static NodeBuilder builderOf(
             final TotemicProperties properties, final Config config, final String applicationName) {
-        final Config all = ConfigFactory.load(config.withFallback(ConfigFactory.defaultApplication()));
+        final Config all = ConfigFactory.load(config.withFallback(ApplicationConfig.load()));
         // Never alone by default: instances that have lost their configuration would all hold the same lock.
         require(
                 Stream.of(!properties.peers().isEmpty(), properties.dns().name() != null, all.hasPath(NODES))

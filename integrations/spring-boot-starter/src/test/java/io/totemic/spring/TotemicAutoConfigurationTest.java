@@ -7,12 +7,16 @@ package io.totemic.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.totemic.Totemic;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.protocol.NodeId;
 import java.net.DatagramSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,11 +87,48 @@ final class TotemicAutoConfigurationTest {
         }
     }
 
+    @Test
+    void shouldIgnoreAProfileThatIsNotActive(@TempDir final Path directory) throws Exception {
+        Files.writeString(directory.resolve("application.conf"), "totemic.cluster.totem.token = 1234");
+        Files.writeString(directory.resolve("application.properties"), """
+                totemic.peers=127.0.0.1
+                #---
+                spring.config.activate.on-profile=dev
+                totemic.cluster.totem.secauth=off
+                """);
+        final int port;
+        try (DatagramSocket free = new DatagramSocket(0)) {
+            port = free.getLocalPort();
+        }
+        final Thread thread = Thread.currentThread();
+        final ClassLoader before = thread.getContextClassLoader();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {directory.toUri().toURL()}, before)) {
+            thread.setContextClassLoader(loader);
+            try (ConfigurableApplicationContext context =
+                    start("key=" + "k".repeat(128) + " udp-port=" + port + " state-directory=" + directory)) {
+                final Config totem = context.getBean(Totemic.class)
+                        .system()
+                        .settings()
+                        .config()
+                        .getConfig("totemic.cluster.totem");
+
+                assertThat(totem.hasPath("secauth")).isFalse();
+                assertThat(totem.getInt("token")).isEqualTo(1234);
+            }
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "name=a,totemic.alone=true",
         "peers=127.0.0.1,totemic.key-file",
         "peers=127.0.0.1 key=a unencrypted=true,exactly one",
+        "peers=127.0.0.1 key=a cluster.totem.secauth=off,secauth = off turns encryption off (from Spring properties",
+        "peers=127.0.0.1 key-file=a cluster.totem.crypto_cipher=none,crypto_cipher = none turns encryption off",
+        "peers=127.0.0.1 unencrypted=true cluster.totem.keyfile=a,secauth = off turns encryption off",
         "peers=127.0.0.1 unencrypted=true node-id=2,must be 1..1",
         "alone=true pears=a,totemic.pears",
         "alone=true settings.replica.a=1,totemic.settings.replica.a",

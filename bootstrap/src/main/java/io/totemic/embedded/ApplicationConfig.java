@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.embedded;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.annotation.InternalApi;
+import java.io.IOException;
+import java.net.URL;
+import java.util.Collections;
+import java.util.Enumeration;
+
+/**
+ * Reads the application's {@code application.conf} and system properties. The library for that would read
+ * {@code application.properties} too, which is left out beside Spring Boot: only Spring knows which of its lines belong
+ * to a profile that is not active.
+ */
+@InternalApi
+public final class ApplicationConfig {
+    private static final String SPRING_BOOT = "org/springframework/boot/SpringApplication.class";
+    private static final String SPRINGS_FILE = "application.properties";
+
+    private ApplicationConfig() {}
+
+    /** The settings, with substitutions not yet resolved. */
+    public static Config load() {
+        final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        final boolean hasSpringBoot = loader != null && loader.getResource(SPRING_BOOT) != null;
+        return ConfigFactory.defaultOverrides()
+                .withFallback(ConfigFactory.defaultApplication(hasSpringBoot ? withoutSpringsFile(loader) : loader));
+    }
+
+    private static ClassLoader withoutSpringsFile(final ClassLoader loader) {
+        return new ClassLoader(loader) {
+            @Override
+            public Enumeration<URL> getResources(final String name) throws IOException {
+                return name.equals(SPRINGS_FILE) ? Collections.emptyEnumeration() : super.getResources(name);
+            }
+        };
+    }
+}
