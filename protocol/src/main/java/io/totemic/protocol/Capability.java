@@ -65,7 +65,10 @@ public enum Capability {
     KEPT_LIFETIMES(15),
 
     /** A replica that lags behind receives the entries that it has missed, instead of the whole state. */
-    LOG_TAILS(16);
+    LOG_TAILS(16),
+
+    /** The node proves its identity in its answers to pings. */
+    PROVEN_PINGS(19);
 
     private final int number;
 

@@ -27,8 +27,7 @@ final class StatusWarnings {
 
     static List<String> of(final StatusSources sources, final Times times) {
         final List<String> warnings = new ArrayList<>(sources.view().quorum().notices());
-        sources.failedLinks()
-                .forEach(link -> warnings.add("link " + link.link() + " to node " + link.peer() + " is down"));
+        sources.failedLinks().forEach(link -> warnings.add(link.sentence()));
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");
         add(warnings, sources.journal().lateTokens(), times, "the token was late", "latest after");
         sources.view()

@@ -8,7 +8,11 @@ import io.aeron.Publication;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.totemic.aeron.LinkCounters.Counter;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.crypto.KeyRing;
+import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.FrameCounts;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.link.LinkPlan;
@@ -106,9 +110,27 @@ public final class AeronLinks implements Links {
             port = opened;
             findPeers();
             open();
+            identify(0, Optional.empty());
         } catch (final RuntimeException | Error failure) {
             CloseHelper.quietCloseAll(opened, watch);
             throw failure;
+        }
+    }
+
+    /**
+     * Sets the cluster and the keys by which this node proves who it is. Called before the first {@link #drive()}.
+     *
+     * @param keys empty if frames are not encrypted
+     */
+    void identify(final long clusterId, final Optional<KeyRing> keys) {
+        port.monitor().frames().identify(new PingProof(settings.self(), clusterId, keys));
+    }
+
+    @Override
+    public void onCapabilities(final NodeId peer, final Capabilities capabilities) {
+        final Integer number = peers.get(peer);
+        if (number != null) {
+            port.monitor().onProves(number, capabilities.has(Capability.PROVEN_PINGS));
         }
     }
 

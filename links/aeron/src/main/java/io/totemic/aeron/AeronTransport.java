@@ -4,11 +4,14 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.protocol.codec.Framing;
+import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PortTakenException;
 import io.totemic.totem.link.Transport;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -45,6 +48,12 @@ public final class AeronTransport implements Transport {
     @Override
     public LastWill will() {
         return will;
+    }
+
+    @Override
+    public Framing framing(final long clusterId, final int longestFrameBytes, final Optional<KeyRing> keys) {
+        aeron.identify(clusterId, keys);
+        return Transport.super.framing(clusterId, longestFrameBytes, keys);
     }
 
     @Override

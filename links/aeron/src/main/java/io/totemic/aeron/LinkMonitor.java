@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.config.LinkConfig;
 import io.totemic.config.LinksConfig;
 import io.totemic.totem.link.LinkStatus;
 import io.totemic.totem.link.core.LinkChoice;
@@ -34,14 +35,20 @@ final class LinkMonitor {
         private int reportedDown;
         private boolean isReached;
         private long reachedSinceNs;
+        private final String[] reportedProblems = new String[LinkConfig.LINKS_MAX];
+
+        /** Whether the peer's build proves who it is; null until the peer has shown or said so. */
+        private Boolean isProving;
 
         Peer(final LinksConfig links) {
             choice = new LinkChoice(links);
             chosen = choice.chosen();
+            Arrays.fill(reportedProblems, "");
         }
     }
 
     private final IntConsumer onFailover;
+    private final ProbeFrames frames = new ProbeFrames();
     private UdpLink[] links = {};
     private Peer[] peers = {};
 
@@ -67,8 +74,26 @@ final class LinkMonitor {
         return peers[node].choice;
     }
 
+    ProbeFrames frames() {
+        return frames;
+    }
+
+    /** The peer has shown, in a way that only it can, whether its build proves who it is. */
+    void onProves(final int node, final boolean isProving) {
+        peers[node].isProving = isProving;
+    }
+
+    boolean isKnownToProve(final int node) {
+        return Boolean.TRUE.equals(peers[node].isProving);
+    }
+
+    /** Whether answers without a proof count, because the peer has an older build. */
+    boolean isExcusedFromProof(final int node) {
+        return Boolean.FALSE.equals(peers[node].isProving);
+    }
+
     /** Sends the pings that are due. Returns whether the state or the use of a link has changed. */
-    boolean tick(final long nowNs, final int datagramBytes) {
+    boolean tick(final long nowNs) {
         boolean isChanged = false;
         for (int node = 0; node < peers.length; node++) {
             if (links[0].addresses().isPeer(node)) {
@@ -76,7 +101,7 @@ final class LinkMonitor {
                     final long ping = choice(node).ping(link.number(), nowNs);
                     if (ping != LinkHealth.NO_PING
                             && link.paths() != null
-                            && link.paths().ping(node, ping, datagramBytes) == LinkSocket.NO_WAY) {
+                            && link.paths().ping(node, ping, nowNs) == LinkSocket.NO_WAY) {
                         choice(node).onSendFailed(link.number(), nowNs);
                     }
                 }
@@ -91,7 +116,7 @@ final class LinkMonitor {
         boolean isChanged = false;
         int up = 0;
         for (final UdpLink link : links) {
-            final LinkStatus.State state = state(link, node);
+            final LinkStatus.State state = state(link, node, nowNs);
             final boolean isConnected = state != LinkStatus.State.DOWN;
             final int bit = 1 << link.number();
             final boolean isNews = link.meter(node).onConnected(isConnected);
@@ -100,12 +125,15 @@ final class LinkMonitor {
                     && peer.isReached
                     && nowNs - peer.reachedSinceNs
                             > TimeUnit.MILLISECONDS.toNanos(link.config().pingTimeoutMs());
-            if (link.isPinged() && (isNews || isOverdue)) {
+            final String problem = problem(link, node, nowNs);
+            final boolean isOtherProblem = !problem.equals(peer.reportedProblems[link.number()]);
+            peer.reportedProblems[link.number()] = problem;
+            if ((link.isPinged() && (isNews || isOverdue)) || (isOtherProblem && !problem.isEmpty())) {
                 peer.reportedDown = isConnected ? peer.reportedDown & ~bit : peer.reportedDown | bit;
-                log(status(link, node));
+                log(status(link, node, nowNs));
             }
             up |= state == LinkStatus.State.UP ? bit : 0;
-            isChanged |= isNews;
+            isChanged |= isNews || isOtherProblem;
         }
         final int chosen = peer.choice.chosen();
         if ((chosen & ~peer.chosen) != 0 && (chosen & peer.chosen & up) == 0) {
@@ -127,18 +155,33 @@ final class LinkMonitor {
 
     private static void log(final LinkStatus status) {
         final String address = status.address().isEmpty() ? "address unknown" : status.address();
-        if (status.isConnected()) {
+        if (!status.problem().isEmpty()) {
+            LOG.warn(
+                    "Link {} to node {} ({}) is {}: {}",
+                    status.link(),
+                    status.peer(),
+                    address,
+                    status.isConnected() ? "up" : "down",
+                    status.problem());
+        } else if (status.isConnected()) {
             LOG.info("Link {} to node {} ({}) is up", status.link(), status.peer(), address);
         } else {
             LOG.warn("Link {} to node {} ({}) is down", status.link(), status.peer(), address);
         }
     }
 
-    private LinkStatus.State state(final UdpLink link, final int node) {
+    private String problem(final UdpLink link, final int node, final long nowNs) {
+        final boolean isDown = state(link, node, nowNs) == LinkStatus.State.DOWN;
+        return isDown && link.paths() != null ? link.paths().problem(node, nowNs) : "";
+    }
+
+    private LinkStatus.State state(final UdpLink link, final int node, final long nowNs) {
         final LinkHealth health = choice(node).health(link.number());
         // A link that was the only one until now does not go down while its first ping is under way.
         if (!link.isPinged() || (health.isUntried() && link.meter(node).isConnected())) {
-            return link.isHeard(node) ? LinkStatus.State.UP : LinkStatus.State.DOWN;
+            return link.isHeard(node) && link.paths().isProven(node, nowNs)
+                    ? LinkStatus.State.UP
+                    : LinkStatus.State.DOWN;
         }
         if (health.isDown()) {
             return LinkStatus.State.DOWN;
@@ -169,12 +212,12 @@ final class LinkMonitor {
     }
 
     /** Each link to each peer. */
-    List<LinkStatus> statuses() {
+    List<LinkStatus> statuses(final long nowNs) {
         final List<LinkStatus> all = new ArrayList<>();
         for (final UdpLink link : links) {
             for (int node = 0; node < peers.length; node++) {
                 if (link.addresses().isPeer(node)) {
-                    all.add(status(link, node));
+                    all.add(status(link, node, nowNs));
                 }
             }
         }
@@ -182,19 +225,20 @@ final class LinkMonitor {
         return all;
     }
 
-    private LinkStatus status(final UdpLink link, final int node) {
+    private LinkStatus status(final UdpLink link, final int node, final long nowNs) {
         final PathMeter meter = link.meter(node);
         return new LinkStatus(
                 link.number(),
                 link.addresses().node(node),
                 Optional.ofNullable(link.addresses().own()),
                 Optional.ofNullable(link.addresses().of(node)),
-                state(link, node),
+                state(link, node, nowNs),
                 choice(node).isChosen(link.number()),
                 link.paths() == null ? 0 : link.paths().usableBytes(node),
                 meter.latency(),
                 meter.upCount(),
                 meter.downCount(),
-                meter.traffic());
+                meter.traffic(),
+                problem(link, node, nowNs));
     }
 }

@@ -142,7 +142,7 @@ final class LinkPort implements AutoCloseable {
                     host,
                     new LinkSocket(settings, host.offload(), counters, watch),
                     numbered,
-                    monitor::choice)));
+                    monitor)));
         }
         retired.forEach(link -> LOG.info("Link {} is removed", link.number()));
         links = next.toArray(UdpLink[]::new);
@@ -170,6 +170,10 @@ final class LinkPort implements AutoCloseable {
     /** The nodes on the lowest link. They have the same numbers on all. */
     PeerAddresses addresses() {
         return links[0].addresses();
+    }
+
+    LinkMonitor monitor() {
+        return monitor;
     }
 
     LinkReader reader() {
@@ -223,7 +227,7 @@ final class LinkPort implements AutoCloseable {
         }
         if (nowNs - nextTickNs >= 0) {
             nextTickNs = nowNs + TICK_NS;
-            if (monitor.tick(nowNs, datagramBytes())) {
+            if (monitor.tick(nowNs)) {
                 report();
             }
             narrowestBytes = monitor.narrowestBytes();
@@ -241,7 +245,8 @@ final class LinkPort implements AutoCloseable {
         for (final UdpLink link : links) {
             link.socket().held().forEach(port -> ports.put(port, link.number()));
         }
-        final LinkState state = new LinkState(addresses().resolved(), problem(), monitor.statuses(), ports);
+        final LinkState state =
+                new LinkState(addresses().resolved(), problem(), monitor.statuses(System.nanoTime()), ports);
         if (!state.equals(reported)) {
             reported = state;
             stateListener.accept(state);
@@ -350,6 +355,7 @@ final class LinkPort implements AutoCloseable {
             if (choice.isChosen(link.number())) {
                 final int sent = link.send(
                         frames, from, to, datagramBytes(), link.addresses().of(peer));
+                link.onSent(peer, to - from);
                 link.meter(peer).onSent(LinkStatus.Kind.DATA, packets(to - from), sent);
                 if (sent == LinkSocket.NO_WAY) {
                     choice.onSendFailed(link.number(), System.nanoTime());

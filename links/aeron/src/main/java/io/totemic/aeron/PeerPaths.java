@@ -4,13 +4,11 @@
  */
 package io.totemic.aeron;
 
-import io.aeron.protocol.HeaderFlyweight;
+import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.LinkStatus.Kind;
+import io.totemic.totem.link.core.LinkHealth;
 import io.totemic.totem.link.core.PathSearch;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
@@ -20,43 +18,28 @@ import org.slf4j.LoggerFactory;
  * Determines how long datagrams may be: as long as the narrowest path to a peer that is heard carries.
  * {@link PathSearch} finds that length for each peer.
  *
- * <p>A probe is a frame of a type that Aeron skips: length, version 0, kind (probe or answer), a number that only a
- * receiver of the probe can know, and the length of the probe. An answer consists of the header alone. A ping is a
- * probe with a fresh number, and a mark for the counters of its receiver. Called only by the loop.
+ * <p>Also sends the pings of this link, and checks who answers them. Called only by the loop.
  */
 final class PeerPaths {
-
-    /** Length of a probe's header, and of an answer. */
-    static final int PROBE_HEADER_BYTES = 32;
 
     private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final int LONGEST_DATAGRAM_BYTES = 65_507;
-    private static final int NUMBER_OFFSET = 8;
-    private static final int ASKED_OFFSET = 16;
-    private static final int PING_OFFSET = 20;
-    private static final byte ASK = 0;
-    private static final byte ANSWER = 1;
 
-    /** Takes the answers to pings. */
-    @FunctionalInterface
-    interface Answers {
-        /** Returns the round trip in ns; negative if the answer does not count. */
-        long onAnswer(int node, long ping, long nowNs);
-    }
+    /** So many pings may be answered before a path probe is, without a report of a path that is too narrow. */
+    private static final int IMPASSABLE_PINGS = 20;
 
     /** What is known of one peer. */
     private static final class Peer {
         private final PathSearch search;
+        private final SentPings pings = new SentPings();
         private final long number;
         private boolean isHeard;
         private long heardNs;
         private boolean isAtItsAddress;
         private long atItsAddressNs;
         private int reportedBytes;
-        private long lastPing;
-        private long askedNs;
+        private int impassablePings;
 
         Peer(final PathSearch search, final long number) {
             this.search = search;
@@ -67,13 +50,11 @@ final class PeerPaths {
     private final PeerAddresses addresses;
     private final LinkSocket socket;
     private final UdpLink link;
-    private final Answers answers;
-    private final SecureRandom random = new SecureRandom();
+    private final LinkMonitor monitor;
+    private final ProbeFrames frames;
     private final int limitBytes;
     private final int headerBytes;
     private Peer[] peers = {};
-    private final ByteBuffer probe =
-            ByteBuffer.allocateDirect(LONGEST_DATAGRAM_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private long nextTickNs;
     private int usableBytes;
 
@@ -86,11 +67,12 @@ final class PeerPaths {
     PeerPaths(
             final UdpLink link,
             final LinkSocket socket,
-            final Answers answers,
+            final LinkMonitor monitor,
             final int limitBytes,
             final int headerBytes) {
         this.link = link;
-        this.answers = answers;
+        this.monitor = monitor;
+        this.frames = monitor.frames();
         this.addresses = link.addresses();
         this.socket = socket;
         this.limitBytes = limitBytes / PathSearch.STEP_BYTES * PathSearch.STEP_BYTES;
@@ -107,7 +89,7 @@ final class PeerPaths {
         for (int node = 0; node < peers.length; node++) {
             peers[node] = node < before.length && addresses.isPeer(node)
                     ? before[node]
-                    : new Peer(new PathSearch(limitBytes, nowNs), random.nextLong());
+                    : new Peer(new PathSearch(limitBytes, nowNs), frames.draw());
         }
         usableBytes = narrowest();
     }
@@ -126,18 +108,29 @@ final class PeerPaths {
         return peers[node].isHeard;
     }
 
-    /**
-     * Sends a ping as long as the datagrams of data, so that a link that passes only short ones is noticed. Returns the
-     * same as {@link LinkSocket#send}.
-     */
-    int ping(final int node, final long ping, final int datagramBytes) {
-        final int bytes = Math.min(datagramBytes, usableBytes(node));
-        peers[node].lastPing = ping;
-        writeProbe(bytes, ASK, peers[node].number + ping, bytes);
-        probe.put(PING_OFFSET, (byte) 1);
-        final int sent = socket.send(probe, addresses.of(node));
+    /** Whether the peer has recently proved that it is at the other end. */
+    boolean isProven(final int node, final long nowNs) {
+        return peers[node].pings.isProven(nowNs);
+    }
+
+    /** Why the answers to pings do not count; empty if they do, or if there are none. */
+    String problem(final int node, final long nowNs) {
+        return peers[node].pings.problem(nowNs);
+    }
+
+    /** Sends the ping that {@link LinkHealth} has given this number. Returns the same as {@link LinkSocket#send}. */
+    int ping(final int node, final long label, final long nowNs) {
+        final Peer peer = peers[node];
+        final long nonce = frames.draw();
+        final long number = peer.number + peer.pings.add(nonce, label, nowNs);
+        final int sent = socket.send(frames.ping(ProbeFrames.PING_BYTES, number, nonce), addresses.of(node));
         link.meter(node).onSent(Kind.PING, 1, sent);
         return sent;
+    }
+
+    /** So many bytes of a stream were sent to the peer at once. */
+    void onSent(final int node, final int bytes) {
+        peers[node].search.onSent(bytes);
     }
 
     /**
@@ -175,14 +168,18 @@ final class PeerPaths {
                 addresses.isHeard(node, false);
             }
             peer.isHeard &= nowNs - peer.heardNs <= HEARD_NS;
-            // Nothing is heard on a standby link until pings are short enough for it.
-            if (!(peer.isHeard || link.isPinged()) || !addresses.isPeer(node) || addresses.of(node) == null) {
+            if (!addresses.isPeer(node) || addresses.of(node) == null) {
+                continue;
+            }
+            if (!link.isPinged() && peer.pings.isDueOnSingleLink(peer.isHeard, nowNs)) {
+                ping(node, LinkHealth.NO_PING, nowNs);
+            }
+            if (!peer.isHeard) {
                 continue;
             }
             for (final int bytes : peer.search.ask(nowNs)) {
-                writeProbe(bytes, ASK, peer.number, bytes);
-                peer.askedNs = nowNs;
-                link.meter(node).onSent(Kind.PMTU, 1, socket.send(probe, addresses.of(node)));
+                link.meter(node)
+                        .onSent(Kind.PMTU, 1, socket.send(frames.probe(bytes, peer.number), addresses.of(node)));
             }
             tell(node, peer);
         }
@@ -195,41 +192,83 @@ final class PeerPaths {
      * @param length bytes received from there on
      */
     int onProbe(final UnsafeBuffer frame, final int length, final InetSocketAddress source, final long nowNs) {
-        final int bytes = frame.getInt(HeaderFlyweight.FRAME_LENGTH_FIELD_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        if (bytes < PROBE_HEADER_BYTES || bytes > length) {
+        final int bytes = ProbeFrames.bytes(frame);
+        if (bytes < ProbeFrames.HEADER_BYTES || bytes > length) {
             return 0;
         }
-        final long number = frame.getLong(NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        final byte kind = frame.getByte(HeaderFlyweight.FLAGS_FIELD_OFFSET);
-        if (kind != ASK && kind != ANSWER) {
-            return bytes;
-        }
-        if (kind == ASK) {
-            writeProbe(PROBE_HEADER_BYTES, ANSWER, number, bytes);
-            countAnswered(source, frame.getByte(PING_OFFSET) != 0, bytes, socket.send(probe, source));
-            return bytes;
-        }
-        final int asked = frame.getInt(ASKED_OFFSET, ByteOrder.LITTLE_ENDIAN);
-        for (int node = 0; node < peers.length; node++) {
-            final Peer peer = peers[node];
-            final long ping = number - peer.number;
-            if (ping == 0) {
-                link.meter(node).onReceived(Kind.PMTU, 1, bytes);
-                if (!link.isPinged() && peer.search.isSettled()) {
-                    link.onRoundTrip(node, nowNs - peer.askedNs);
-                }
-                peer.search.onAnswer(asked, nowNs);
-                usableBytes = narrowest();
-            } else if (ping > 0 && ping <= peer.lastPing) {
-                link.meter(node).onReceived(Kind.PONG, 1, bytes);
-                final long roundTripNs = answers.onAnswer(node, ping, nowNs);
-                if (roundTripNs >= 0) {
-                    link.onRoundTrip(node, roundTripNs);
-                    onHeard(node, source, nowNs);
+        if (ProbeFrames.isProbe(frame) && frames.isIdentified()) {
+            countAnswered(source, ProbeFrames.isPing(frame), bytes, socket.send(frames.answer(frame), source));
+        } else if (ProbeFrames.isAnswer(frame)) {
+            for (int node = 0; node < peers.length; node++) {
+                final long ping = ProbeFrames.number(frame) - peers[node].number;
+                if (ping == 0) {
+                    onProbeAnswered(node, frame, nowNs);
+                } else if (peers[node].pings.isOpen(ping)) {
+                    onPingAnswered(node, ping, frame, source, nowNs);
                 }
             }
         }
         return bytes;
+    }
+
+    private void onProbeAnswered(final int node, final UnsafeBuffer answer, final long nowNs) {
+        final Peer peer = peers[node];
+        link.meter(node).onReceived(Kind.PMTU, 1, ProbeFrames.bytes(answer));
+        peer.search.onAnswer(ProbeFrames.askedBytes(answer), nowNs);
+        usableBytes = narrowest();
+    }
+
+    private void onPingAnswered(
+            final int node,
+            final long ping,
+            final UnsafeBuffer answer,
+            final InetSocketAddress source,
+            final long nowNs) {
+        final Peer peer = peers[node];
+        link.meter(node).onReceived(Kind.PONG, 1, ProbeFrames.bytes(answer));
+        if (!isOfPeer(node, ping, answer, nowNs)) {
+            return;
+        }
+        if (peer.pings.onProven(ping, nowNs) && !peer.search.isPassable()) {
+            peer.search.onReturn(nowNs);
+        }
+        onHeard(node, source, nowNs);
+        peer.impassablePings = peer.search.isPassable() ? 0 : peer.impassablePings + 1;
+        if (!link.isPinged()) {
+            link.onRoundTrip(node, peer.pings.roundTripNs(ping, nowNs));
+        } else if (peer.search.isPassable()) {
+            final long roundTripNs = monitor.choice(node).onAnswer(link.number(), peer.pings.label(ping), nowNs);
+            if (roundTripNs >= 0) {
+                link.onRoundTrip(node, roundTripNs);
+            }
+        } else if (peer.impassablePings > IMPASSABLE_PINGS) {
+            peer.pings.onRefused("it passes pings, but no packet long enough for data; check its MTU", nowNs);
+        }
+    }
+
+    private boolean isOfPeer(final int node, final long ping, final UnsafeBuffer answer, final long nowNs) {
+        final SentPings pings = peers[node].pings;
+        if (!ProbeFrames.hasProof(answer)) {
+            if (monitor.isKnownToProve(node)) {
+                refuse(node, "a node of an older build", nowNs);
+            }
+            return monitor.isExcusedFromProof(node);
+        }
+        final PingProof.Verdict verdict = frames.judge(answer, addresses.node(node), pings.nonce(ping));
+        switch (verdict) {
+            case PROVEN -> monitor.onProves(node, true);
+            case OTHER_CLUSTER -> refuse(node, "a node of another cluster", nowNs);
+            case OTHER_NODE -> refuse(node, "node " + Integer.toUnsignedString(ProbeFrames.sender(answer)), nowNs);
+            case OTHER_KEY ->
+                pings.onRefused(
+                        "the node that answers there has another key; check its key and ring" + link.number() + "_addr",
+                        nowNs);
+        }
+        return verdict == PingProof.Verdict.PROVEN;
+    }
+
+    private void refuse(final int node, final String stranger, final long nowNs) {
+        peers[node].pings.onRefused(stranger + " answers at that address; check ring" + link.number() + "_addr", nowNs);
     }
 
     private void countAnswered(final InetSocketAddress source, final boolean isPing, final int bytes, final int sent) {
@@ -239,17 +278,6 @@ final class PeerPaths {
                 link.meter(node).onSent(isPing ? Kind.PONG : Kind.PMTU, 1, sent);
             }
         }
-    }
-
-    private void writeProbe(final int bytes, final byte kind, final long number, final int asked) {
-        probe.clear().limit(bytes);
-        probe.putInt(HeaderFlyweight.FRAME_LENGTH_FIELD_OFFSET, bytes);
-        probe.put(HeaderFlyweight.VERSION_FIELD_OFFSET, HeaderFlyweight.CURRENT_VERSION);
-        probe.put(HeaderFlyweight.FLAGS_FIELD_OFFSET, kind);
-        probe.putShort(HeaderFlyweight.TYPE_FIELD_OFFSET, (short) HeaderFlyweight.HDR_TYPE_EXT);
-        probe.putLong(NUMBER_OFFSET, number);
-        probe.putInt(ASKED_OFFSET, asked);
-        probe.put(PING_OFFSET, (byte) 0);
     }
 
     private int narrowest() {

@@ -8,7 +8,6 @@ import io.totemic.config.LinkConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.PortTakenException;
-import io.totemic.totem.link.core.LinkChoice;
 import java.io.UncheckedIOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -16,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +34,7 @@ final class UdpLink implements AutoCloseable {
     private final LinkHost host;
     private final PeerAddresses addresses;
     private final LinkSocket socket;
-    private final IntFunction<LinkChoice> choices;
+    private final LinkMonitor monitor;
     private final List<PathMeter> meters = new ArrayList<>();
     private LinkConfig config;
     private boolean isPinged;
@@ -49,7 +47,6 @@ final class UdpLink implements AutoCloseable {
      * A link whose port is not open yet.
      *
      * @param numbered the nodes, by the numbers that they have on all links
-     * @param choices of each node, by its number
      */
     UdpLink(
             final AeronLinkSettings settings,
@@ -57,12 +54,12 @@ final class UdpLink implements AutoCloseable {
             final LinkHost host,
             final LinkSocket socket,
             final List<NodeId> numbered,
-            final IntFunction<LinkChoice> choices) {
+            final LinkMonitor monitor) {
         this.settings = settings;
         this.config = config;
         this.host = host;
         this.socket = socket;
-        this.choices = choices;
+        this.monitor = monitor;
         this.isPinged = settings.plan().links().isRedundant();
         this.segmentsAtOnce = host.offload().mostSegments();
         this.addresses = new PeerAddresses(
@@ -107,6 +104,13 @@ final class UdpLink implements AutoCloseable {
 
     boolean isHeard(final int node) {
         return paths != null && paths.isHeard(node);
+    }
+
+    /** So many bytes of a stream were sent to the peer at once. */
+    void onSent(final int node, final int bytes) {
+        if (paths != null) {
+            paths.onSent(node, bytes);
+        }
     }
 
     PathMeter meter(final int node) {
@@ -178,11 +182,7 @@ final class UdpLink implements AutoCloseable {
         final int headerBytes = own instanceof Inet6Address ? IPV6_AND_UDP_HEADER_BYTES : IPV4_AND_UDP_HEADER_BYTES;
         final int packetBytes = Math.min(host.interfaceMtuBytes().applyAsInt(own), settings.netmtuBytes());
         return new PeerPaths(
-                this,
-                socket,
-                (node, ping, nowNs) -> choices.apply(node).onAnswer(number(), ping, nowNs),
-                Math.min(packetBytes - headerBytes, settings.aeronMtuBytes()),
-                headerBytes);
+                this, socket, monitor, Math.min(packetBytes - headerBytes, settings.aeronMtuBytes()), headerBytes);
     }
 
     /** Maximum number of datagrams that the kernel takes in one call. */

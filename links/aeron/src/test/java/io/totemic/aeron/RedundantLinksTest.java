@@ -6,10 +6,18 @@ package io.totemic.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.HeaderFlyweight;
 import io.totemic.config.LinkConfig;
 import io.totemic.config.LinkMode;
 import io.totemic.config.LinksConfig;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.crypto.CipherSuite;
+import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.CryptoModel;
+import io.totemic.protocol.crypto.KeyRing;
+import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.LinkAddresses;
 import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.LinkState;
@@ -25,12 +33,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes with two links over real sockets. Each knows the other by the addresses of a relay. */
 @Timeout(60)
@@ -48,6 +61,10 @@ final class RedundantLinksTest {
     private final List<Integer> received = new ArrayList<>();
     private LinkState state;
     private boolean isSplittingRows;
+    private int keyOfSecond = 1;
+
+    /** If set, it gets what node 1 sends on link 1, and returns the answer or null. */
+    private UnaryOperator<ByteBuffer> stranger;
 
     private static String address(final int link, final int host) {
         return "127.0." + link + "." + host;
@@ -83,6 +100,8 @@ final class RedundantLinksTest {
                     new DataDestination.MultiDestination(),
                     Optional.empty())));
         }
+        nodes.get(0).identify(0, keys(1, 1));
+        nodes.get(1).identify(0, keys(2, keyOfSecond));
         nodes.get(0).onState(next -> state = next);
         await(() -> nodes.stream().allMatch(node -> node.session().isConnectedTo(1)));
     }
@@ -113,7 +132,12 @@ final class RedundantLinksTest {
             if (isSplittingRows && link == 0 && datagram.remaining() == 3 * WITH_HEADER_BYTES) {
                 datagram.limit(WITH_HEADER_BYTES);
             }
-            if (datagram.remaining() <= carriedBytes[link]) {
+            if (stranger != null && link == 1 && to == 2) {
+                final ByteBuffer answer = stranger.apply(datagram);
+                if (answer != null) {
+                    relays[1][2].send(answer, new InetSocketAddress(address(1, 1), PORT + 1));
+                }
+            } else if (datagram.remaining() <= carriedBytes[link]) {
                 relays[link][3 - to].send(datagram, new InetSocketAddress(address(link, to), PORT + link));
             }
         }
@@ -192,6 +216,84 @@ final class RedundantLinksTest {
             awaitState(1, LinkStatus.State.UP);
         }
         await(() -> AeronLinks.refusalOf(address(0, 1), PORT).isEmpty());
+        assertCarried();
+    }
+
+    private static Optional<KeyRing> keys(final int node, final int seed) {
+        final byte[] secret = new byte[ClusterKey.SECRET_MIN_BYTES];
+        secret[0] = (byte) seed;
+        return Optional.of(
+                new KeyRing(node, List.of(new ClusterKey(secret)), CipherSuite.AES_256_GCM, CryptoModel.JDK, 100));
+    }
+
+    private void letAnswer(final Function<UnsafeBuffer, ByteBuffer> answers) {
+        stranger = sent -> {
+            final UnsafeBuffer frame = new UnsafeBuffer(sent);
+            return FrameDescriptor.frameType(frame, 0) == HeaderFlyweight.HDR_TYPE_EXT && ProbeFrames.isProbe(frame)
+                    ? answers.apply(frame)
+                    : null;
+        };
+    }
+
+    private void awaitProblem(final int link, final String problem) throws IOException {
+        await(() -> state.find(link, NodeId.of(2)).orElseThrow().problem().contains(problem));
+        assertThat(state.failed()).singleElement().satisfies(failed -> {
+            assertThat(failed.link()).isEqualTo(link);
+            assertThat(failed.isConnected()).isFalse();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, 8, 1, a node of another cluster answers",
+        "3, 0, 1, node 3 answers",
+        "2, 0, 2, has another key",
+    })
+    void shouldNotTakeAnotherNodeForThePeer(final int id, final long cluster, final int key, final String problem)
+            throws IOException {
+        final ProbeFrames other = new ProbeFrames();
+        other.identify(new PingProof(NodeId.of(id), cluster, keys(id, key)));
+        letAnswer(other::answer);
+        start(LinkMode.PASSIVE, 0, 1);
+
+        awaitState(0, LinkStatus.State.UP);
+        awaitProblem(1, problem);
+    }
+
+    @Test
+    void shouldCountAnswersWithoutProofOnlyForAPeerOfAnOlderBuild() throws IOException {
+        final ProbeFrames older = new ProbeFrames();
+        letAnswer(ping -> {
+            // An older build knows no mark for a proof.
+            ping.putByte(20, (byte) 1);
+            return older.answer(ping);
+        });
+        start(LinkMode.PASSIVE, 0, 1);
+        awaitProblem(1, "a node of an older build answers");
+
+        carriedBytes[0] = 0;
+        awaitState(0, LinkStatus.State.DOWN);
+        nodes.get(0).onCapabilities(NodeId.of(2), Capabilities.parse("0,13"));
+        awaitState(1, LinkStatus.State.UP);
+    }
+
+    @Test
+    void shouldReportASingleLinkAsDownIfThePeerHasAnotherKey() throws IOException {
+        keyOfSecond = 2;
+        start(LinkMode.PASSIVE, 0);
+
+        awaitProblem(0, "has another key");
+
+        nodes.get(1).identify(0, keys(2, 1));
+        awaitState(0, LinkStatus.State.UP);
+    }
+
+    @Test
+    void shouldNotRelyOnALinkThatPassesOnlyPings() throws IOException {
+        carriedBytes[0] = ProbeFrames.PING_BYTES;
+        start(LinkMode.PASSIVE, 0, 1);
+
+        awaitProblem(0, "check its MTU");
         assertCarried();
     }
 }

@@ -22,7 +22,7 @@ public final class KeyRing implements FrameProtection {
     /** Maximum number of keys of a node. */
     public static final int LIVE_MAX = 2;
 
-    private record LiveKey(int keyId, EncryptedFrames frames) {}
+    private record LiveKey(int keyId, ClusterKey secret, EncryptedFrames frames) {}
 
     private final int self;
     private final CipherSuite suite;
@@ -60,7 +60,7 @@ public final class KeyRing implements FrameProtection {
                 "%s cannot be added to the keys %s",
                 key,
                 liveIds());
-        live.add(new LiveKey(key.keyId(), new EncryptedFrames(self, key, suite, model, maxLength)));
+        live.add(new LiveKey(key.keyId(), key, new EncryptedFrames(self, key, suite, model, maxLength)));
     }
 
     /** Makes a loaded key the one that frames are sealed with by default. */
@@ -77,6 +77,11 @@ public final class KeyRing implements FrameProtection {
     /** Ids of the keys, in the order in which they were loaded. */
     public List<Integer> liveIds() {
         return live.stream().map(LiveKey::keyId).toList();
+    }
+
+    /** Fills {@code output} with bytes that only an owner of this loaded key can derive from {@code purpose}. */
+    void derive(final int keyId, final Hkdf hkdf, final byte[] purpose, final byte[] output) {
+        loaded(keyId).secret.derive(hkdf, purpose, output);
     }
 
     @Override

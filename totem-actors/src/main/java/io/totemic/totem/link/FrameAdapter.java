@@ -176,6 +176,7 @@ public final class FrameAdapter implements LoopDuty {
             tracker.tell(new TrackerCommand.TokenReceived(token));
         } else if (message instanceof Join join) {
             publisher.counts().onReceived(FrameCounts.Kind.JOIN);
+            links.onCapabilities(join.sender(), join.capabilities());
             if (join.isLeave()) {
                 intake.hasLeft(join.sender());
                 lease.tell(new PeerSignal.LifeEnded(intake.lifeOf(join.sender())));

@@ -52,11 +52,11 @@ public record LinkState(
                 .findFirst();
     }
 
-    /** The links that are down although their peer is reached over another one. */
+    /** The links that are down although their peer is reached over another one, and those with a known problem. */
     public List<LinkStatus> failed() {
         final Set<NodeId> reached = reachedOver(link -> true);
         return links.stream()
-                .filter(each -> !each.isConnected() && reached.contains(each.peer()))
+                .filter(each -> !each.problem().isEmpty() || (!each.isConnected() && reached.contains(each.peer())))
                 .toList();
     }
 

@@ -14,11 +14,12 @@ import java.util.Optional;
  *
  * @param source where this node is on the link; empty while that is not known
  * @param target the same of the peer
- * @param state a single link is up while the peer is heard
+ * @param state a single link is up while the peer is heard and has recently proved who it is
  * @param isUsed whether frames to the peer take this link
  * @param mtuBytes longest UDP payload that the link is taken to carry
  * @param upCount how often the link has come up
  * @param downCount how often it has gone down
+ * @param problem what is wrong with the link beyond its silence, such as who answers instead of the peer; else empty
  */
 public record LinkStatus(
         int link,
@@ -31,7 +32,8 @@ public record LinkStatus(
         Latency latency,
         int upCount,
         int downCount,
-        Map<Kind, Traffic> traffic) {
+        Map<Kind, Traffic> traffic,
+        String problem) {
     /** How far a link can be relied on. */
     public enum State {
         /** Pings are answered. */
@@ -79,6 +81,12 @@ public record LinkStatus(
     /** Whether the link is not down. */
     public boolean isConnected() {
         return state != State.DOWN;
+    }
+
+    /** For logs and warnings, such as {@code link 1 to node 2 is down}, with the problem if one is known. */
+    public String sentence() {
+        return "link " + link + " to node " + peer + (isConnected() ? " is up" : " is down")
+                + (problem.isEmpty() ? "" : ": " + problem);
     }
 
     /** Packets of all kinds. */

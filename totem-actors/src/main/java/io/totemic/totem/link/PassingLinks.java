@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -72,6 +73,11 @@ public abstract class PassingLinks implements Links {
     @Override
     public void onFailover(final Consumer<NodeId> listener) {
         links.onFailover(listener);
+    }
+
+    @Override
+    public void onCapabilities(final NodeId peer, final Capabilities capabilities) {
+        links.onCapabilities(peer, capabilities);
     }
 
     @Override

@@ -63,9 +63,13 @@ public final class LinkChoice {
 
     /** The number of the ping to send now on a configured link, or {@link LinkHealth#NO_PING}. */
     public long ping(final int link, final long nowNs) {
-        final long ping = bestFirst.length == 1 ? LinkHealth.NO_PING : healths[link].ping(nowNs);
+        final long ping = bestFirst.length == 1 ? LinkHealth.NO_PING : healths[link].ping(nowNs, isStandby(link));
         choose();
         return ping;
+    }
+
+    private boolean isStandby(final int link) {
+        return !isChosen(link) && healths[Integer.numberOfTrailingZeros(chosen)].isCalm();
     }
 
     /** A ping was answered. Returns its round trip in ns; negative if the answer does not count. */

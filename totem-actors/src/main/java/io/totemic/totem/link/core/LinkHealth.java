@@ -16,6 +16,7 @@ public final class LinkHealth {
     public static final long NO_PING = 0;
 
     private static final long PING_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long STANDBY_PING_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int MISSES_FOR_DOUBT = 2;
     private static final long FIRST_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -41,6 +42,7 @@ public final class LinkHealth {
     private long upSinceNs;
     private long backoffNs;
     private boolean wasUp;
+    private boolean isResting;
 
     /** A link that is down until its first answer. */
     LinkHealth(final LinkConfig config) {
@@ -70,11 +72,28 @@ public final class LinkHealth {
         return isAnswering;
     }
 
-    /** The number of the ping to send now, from 1 on, or {@link #NO_PING}. */
-    long ping(final long nowNs) {
-        if (lastPing > 0 && nowNs - sentNs[slot(lastPing)] < intervalNs()) {
+    /** Whether the link is up, and no ping had to be repeated. */
+    boolean isCalm() {
+        return isUp() && misses <= 1;
+    }
+
+    /**
+     * The number of the ping to send now, from 1 on, or {@link #NO_PING}.
+     *
+     * @param isStandby whether another link carries the frames and shows no sign of failing
+     */
+    long ping(final long nowNs, final boolean isStandby) {
+        final long sinceNs = nowNs - sentNs[slot(lastPing)];
+        final boolean wasResting = isResting;
+        isResting = isStandby && isUp() && misses == 0;
+        if (lastPing > 0 && sinceNs < intervalNs()) {
             return NO_PING;
         }
+        if (wasResting && !isStandby && sinceNs >= PING_NS) {
+            // The link may be needed in a moment, and may have died since its last ping: one missing answer is enough.
+            misses++;
+        }
+        isResting = false;
         silentNs += lastPing == 0 ? 0 : Math.min(nowNs - sentNs[slot(lastPing)], 2 * PING_NS);
         if (misses >= MISSES_FOR_DOUBT && silentNs >= 2 * RETRY_NS) {
             doubt(nowNs);
@@ -89,6 +108,9 @@ public final class LinkHealth {
     }
 
     private long intervalNs() {
+        if (isResting) {
+            return Math.min(STANDBY_PING_NS, nanos(config.pingIntervalMs()));
+        }
         final long usualNs = Math.min(PING_NS, nanos(config.pingIntervalMs()));
         return isAnswering && misses > 0 ? Math.min(usualNs, Math.max(RETRY_NS, 2 * roundTripNs)) : usualNs;
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  * through. Does not need ICMP messages, which many firewalls drop.
  *
  * <p>Lengths are UDP payloads in bytes, multiples of {@link #STEP_BYTES}. {@link #SAFE_BYTES} is used as long as
- * nothing is known. The result is checked every second, so that a path that becomes narrower is noticed; longer
- * datagrams are tried again from time to time.
+ * nothing is known. The result is checked every second while long datagrams are sent, so that a path that becomes
+ * narrower is noticed, and otherwise once a minute. Longer datagrams are tried again from time to time.
  */
 public final class PathSearch {
 
@@ -26,6 +26,7 @@ public final class PathSearch {
     static final long TRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     static final int TRIES = 3;
     static final long CHECK_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long IDLE_CHECK_NS = TimeUnit.MINUTES.toNanos(1);
     static final long SILENT_NS = TimeUnit.SECONDS.toNanos(5);
     static final long RAISE_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -44,6 +45,8 @@ public final class PathSearch {
     private boolean isAnswered;
     private long nextNs;
     private long raiseNs;
+    private boolean isInUse;
+    private long idleCheckNs;
 
     /**
      * Starts a search.
@@ -65,11 +68,22 @@ public final class PathSearch {
         return isChecking;
     }
 
+    /** Whether any probe has got through since the search began. If not, the path cannot carry data. */
+    public boolean isPassable() {
+        return provenBytes > 0;
+    }
+
+    /** A datagram of this length was sent to the peer. */
+    public void onSent(final int bytes) {
+        isInUse |= bytes > USUAL_BYTES[0];
+    }
+
     /** The peer is back, perhaps on another path: the last result is checked at once. */
     public void onReturn(final long nowNs) {
         if (isChecking) {
             tries = 0;
             isAnswered = false;
+            isInUse = true;
             nextNs = nowNs;
         } else if (provenBytes == 0) {
             restart(nowNs);
@@ -79,6 +93,9 @@ public final class PathSearch {
     /** Lengths of the probes to send now; none if it is not yet time. */
     public int[] ask(final long nowNs) {
         if (nowNs - nextNs < 0) {
+            return NONE;
+        }
+        if (isChecking && tries == 0 && !isInUse && nowNs - idleCheckNs < 0) {
             return NONE;
         }
         if (isChecking) {
@@ -135,13 +152,19 @@ public final class PathSearch {
         if (isAnswered) {
             isAnswered = false;
             tries = 0;
-            nextNs = nowNs + CHECK_NS;
+            awaitNextCheck(nowNs);
             if (provenBytes < limitBytes && nowNs - raiseNs >= 0) {
                 searchUpwards(nowNs);
             }
         } else if (tries >= TRIES) {
             restart(nowNs);
         }
+    }
+
+    private void awaitNextCheck(final long nowNs) {
+        nextNs = nowNs + CHECK_NS;
+        idleCheckNs = nowNs + IDLE_CHECK_NS;
+        isInUse = false;
     }
 
     /** All probes of a round have had time to be answered. */
@@ -165,7 +188,7 @@ public final class PathSearch {
             isAnswered = false;
             asked = new int[] {provenBytes};
             raiseNs = nowNs + RAISE_NS;
-            nextNs = nowNs + CHECK_NS;
+            awaitNextCheck(nowNs);
             return;
         }
         final int probes = Math.min(between, PROBES_AT_ONCE);

@@ -20,6 +20,7 @@ final class LinkChoiceTest {
     private static final int ALL = 0b111;
 
     private LinkChoice choice = new LinkChoice(links(LinkMode.PASSIVE, 1));
+    private final int[] pings = new int[3];
     private long nowNs;
 
     private static LinksConfig links(final LinkMode mode, final int priorityOfLast) {
@@ -38,6 +39,7 @@ final class LinkChoiceTest {
             nowNs += 5 * MS;
             for (int link = 0; link < 3; link++) {
                 final long ping = choice.ping(link, nowNs);
+                pings[link] += ping == LinkHealth.NO_PING ? 0 : 1;
                 if (ping != LinkHealth.NO_PING && (working & (1 << link)) != 0) {
                     choice.onAnswer(link, ping, nowNs);
                 }
@@ -125,5 +127,13 @@ final class LinkChoiceTest {
             }
             assertThat(run(3000, 1 + random.nextInt(ALL))).as("seed %d", seed).isLessThanOrEqualTo(200);
         }
+    }
+
+    @Test
+    void shouldPingAStandbyLinkOnlyAtItsConfiguredInterval() {
+        run(7500, ALL);
+
+        assertThat(pings[0]).isEqualTo(75);
+        assertThat(pings[2]).isEqualTo(10);
     }
 }

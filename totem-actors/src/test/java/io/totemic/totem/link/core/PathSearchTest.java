@@ -25,6 +25,7 @@ final class PathSearchTest {
         private int carriedBytes;
         private int lostPercent;
         private int probes;
+        private int sentBytes = 1000;
 
         Path(final int limitBytes, final int carriedBytes) {
             this.search = new PathSearch(limitBytes, 0);
@@ -34,6 +35,7 @@ final class PathSearchTest {
         void pass(final long durationNs) {
             final long endNs = nowNs + durationNs;
             while (nowNs < endNs) {
+                search.onSent(sentBytes);
                 final int[] asked = search.ask(nowNs);
                 nowNs += ROUND_TRIP_NS;
                 for (final int bytes : asked) {
@@ -136,5 +138,19 @@ final class PathSearchTest {
         search.onAnswer(9000, 1);
 
         assertThat(search.usableBytes()).isEqualTo(PathSearch.SAFE_BYTES);
+    }
+
+    @Test
+    void shouldCheckAnIdlePathOnceAMinuteAndAtOnceWhenItIsUsed() {
+        final Path path = new Path(8960, 8960);
+        path.sentBytes = 160;
+        path.pass(TimeUnit.SECONDS.toNanos(10));
+        path.probes = 0;
+
+        path.pass(TimeUnit.MINUTES.toNanos(10));
+        assertThat(path.probes).isEqualTo(10);
+
+        path.search.onSent(8960);
+        assertThat(path.search.ask(path.nowNs)).containsExactly(8960);
     }
 }
