@@ -67,6 +67,9 @@ public enum Capability {
     /** A replica that lags behind receives the entries that it has missed, instead of the whole state. */
     LOG_TAILS(16),
 
+    /** A cluster without data draws its own identity, and only files of the chosen state's life count for it. */
+    OWN_HISTORY(17),
+
     /** The node proves its identity in its answers to pings. */
     PROVEN_PINGS(19);
 

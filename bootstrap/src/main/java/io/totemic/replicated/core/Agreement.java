@@ -44,6 +44,7 @@ final class Agreement {
 
     private final boolean canWitness;
     private final boolean canStore;
+    private final boolean tellsLivesApart;
     private final TreeMap<GroupMember, Report> received = new TreeMap<>();
     private NewLife newLife;
     private boolean isAskedToBegin;
@@ -74,6 +75,7 @@ final class Agreement {
 
         canWitness = capabilities.has(Capability.WITNESSES);
         canStore = capabilities.has(Capability.DURABLE_STATE);
+        tellsLivesApart = capabilities.has(Capability.OWN_HISTORY);
         newLife = canWitness ? NewLife.WHEN_QUORATE : NewLife.WHEN_COMPLETE;
     }
 
@@ -90,7 +92,8 @@ final class Agreement {
                         canWitness && tell.isWitnessed(),
                         canStore ? tell.provenance() : Provenance.MEMORY,
                         tell.counting(),
-                        tell.bases()));
+                        tell.bases(),
+                        false));
         hasLeasedReads &= tell.hasLeasedReads();
         if (canWitness && tell.newLife().compareTo(newLife) < 0) {
             newLife = tell.newLife();
@@ -106,8 +109,29 @@ final class Agreement {
                 isUnrelated = own.unrelated().and(own.all()::contains);
                 count(reports.disregarding(isUnrelated));
                 preferRunning();
+                if (tellsLivesApart && wasDurable()) {
+                    preferLifeOfMajority();
+                    count(reports.ofChosenLife());
+                }
             }
         }
+    }
+
+    /**
+     * A life that most of its replicas still have was not succeeded by another. A later file of another life then has
+     * nothing that was confirmed here, and may come from another cluster with the same identity.
+     */
+    private void preferLifeOfMajority() {
+        Reports rest = reports;
+        while (!rest.isChosenLifeEnough()) {
+            if (!rest.chosen().isKnown() || !rest.ofChosen().allMatch(Report::isFromFile)) {
+                return;
+            }
+            final long life = rest.chosen().life();
+            rest = rest.disregarding(
+                    report -> report.isFromFile() && report.version().life() == life);
+        }
+        count(rest);
     }
 
     /**

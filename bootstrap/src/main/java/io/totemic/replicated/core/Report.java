@@ -7,21 +7,26 @@ package io.totemic.replicated.core;
 import io.totemic.protocol.group.GroupMember;
 import java.util.List;
 
-/** What one member has reported in a round. */
+/**
+ * What one member has reported in a round.
+ *
+ * @param isOfAnotherLife whether its durable state is not of the history that the round has chosen
+ */
 record Report(
         GroupMember member,
         Version version,
         boolean isWitnessed,
         Provenance provenance,
         Counting counting,
-        List<Version> bases) {
+        List<Version> bases,
+        boolean isOfAnotherLife) {
     boolean isKnown() {
         return version.isKnown();
     }
 
     /** Whether it has all that it has ever reported as stored. */
     boolean isIntact() {
-        return isKnown() && provenance.origin() != Provenance.Origin.DAMAGED;
+        return isKnown() && provenance.origin() != Provenance.Origin.DAMAGED && !isOfAnotherLife;
     }
 
     /** Whether it can be part of a majority that proves a durable state to be the most recent one. */
@@ -55,6 +60,14 @@ record Report(
                 false,
                 new Provenance(Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0),
                 new Counting(ReplicaSet.NONE, counting.replicas(), false),
-                List.of());
+                List.of(),
+                false);
+    }
+
+    /** This report in a round that has chosen a state of that life. Another life is no evidence for that state. */
+    Report beside(final long life) {
+        return !isKnown() || version.life() == life
+                ? this
+                : new Report(member, version, false, provenance, counting, bases, true);
     }
 }

@@ -51,6 +51,18 @@ record Reports(List<Report> all) {
         return !any(report -> !report.isIntact() && report.hadState());
     }
 
+    /** Whether the reports of the chosen life are enough to show that they have all that was confirmed in it. */
+    boolean isChosenLifeEnough() {
+        final ReplicaSet set = chosenSet();
+        return set.hasNodes() && set.isMajority(ofChosenLife().nodesWhere(Report::counts));
+    }
+
+    /** The same reports, of which only those of the chosen state's life are intact. */
+    Reports ofChosenLife() {
+        final long life = chosen().life();
+        return new Reports(all.stream().map(report -> report.beside(life)).toList());
+    }
+
     Reports disregarding(final Predicate<Report> which) {
         return new Reports(all.stream()
                 .map(report -> which.test(report) ? report.disregarded() : report)

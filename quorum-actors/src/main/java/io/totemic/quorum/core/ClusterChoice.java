@@ -86,8 +86,13 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
                 RosterRecord.latestOf(members.stream().map(Claimant::record)).of(own), NodeSet.EMPTY, List.of());
     }
 
-    /** The choice among these members, each of which has made a claim. */
-    static ClusterChoice of(final List<Claimant> members) {
+    /**
+     * The choice among these members, each of which has made a claim.
+     *
+     * @param proposal the identity that this ring would give to a new cluster; empty if a member's build always
+     *     continues a stored one
+     */
+    static ClusterChoice of(final List<Claimant> members, final Optional<Identity> proposal) {
         final NodeSet ring = Claimant.nodesOf(members.stream());
         final boolean isWhole =
                 members.stream().allMatch(member -> member.file().nodes().isSubsetOf(ring));
@@ -116,7 +121,25 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
             return new ClusterChoice(largest(parties).latest().settled().of(Identity.NONE), NodeSet.EMPTY, rosters);
         }
         final Party party = prevailing.get();
-        return choosing(party.latest().of(identityOf(party, parties)), party.nodes(), members);
+        final Identity stored = identityOf(party, parties);
+        final Identity identity =
+                proposal.filter(any -> isLeftOver(stored, party, members)).orElse(stored);
+        return choosing(party.latest().of(identity), party.nodes(), members);
+    }
+
+    /**
+     * Whether this identity may be all that is left on a reused host of a cluster that lives on elsewhere. If the other
+     * members took it, the files of that cluster would pass for their own. The roster still counts, and if the identity
+     * turns out to be that of a node with data, {@link #identityOf} goes back to it.
+     */
+    private static boolean isLeftOver(final Identity identity, final Party prevailing, final List<Claimant> members) {
+        final Party holders = new Party(members.stream()
+                .filter(member -> member.record().cluster().equals(identity.cluster()))
+                .toList());
+        return identity.cluster().isKnown()
+                && holders.members.size() < members.size()
+                && !(prevailing.hasData() || holders.hasData())
+                && !(holders.isRunning() || holders.wasRunning() || holders.isMajority());
     }
 
     private static ClusterChoice choosing(

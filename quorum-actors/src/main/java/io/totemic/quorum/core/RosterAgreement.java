@@ -51,6 +51,7 @@ final class RosterAgreement {
     private boolean isPossible;
     private boolean isUniform;
     private boolean hasDevices;
+    private boolean drawsOwnIdentity;
     private List<Claimant> members = List.of();
     private ClusterChoice choice;
     private RosterRecord latest;
@@ -84,6 +85,7 @@ final class RosterAgreement {
     /** What this node contributes to the synchronisation of a ring with these capabilities. */
     List<QuorumMessage> contribution(final Capabilities capabilities) {
         hasDevices = capabilities.has(Capability.QUORUM_DEVICES);
+        drawsOwnIdentity = capabilities.has(Capability.OWN_HISTORY);
         final List<QuorumMessage> messages = new ArrayList<>(List.of(record, new QuorumMessage.RosterWanted(wanted)));
         if (capabilities.has(Capability.CLUSTER_IDENTITY)) {
             messages.add(new QuorumMessage.Claim(
@@ -129,7 +131,11 @@ final class RosterAgreement {
         isPossible = members.size() == contributions.size() && tallies.keySet().containsAll(contributions.keySet());
         final boolean hasClaims = isPossible && members.stream().allMatch(member -> member.claim() != null);
         if (hasClaims) {
-            choice = ClusterChoice.of(members);
+            choice = ClusterChoice.of(
+                    members,
+                    drawsOwnIdentity
+                            ? Optional.of(new Identity(drawnCluster(), ringSeq, false, false))
+                            : Optional.empty());
         } else {
             choice = isPossible
                     ? ClusterChoice.ignoringIdentities(members, record.identity())
@@ -398,7 +404,7 @@ final class RosterAgreement {
                     .map(member -> member.record().cluster())
                     .filter(ClusterId::isKnown)
                     .findFirst()
-                    .orElse(new ClusterId((members.get(0).claim().randomBits() + 2 * ringSeq) | 1));
+                    .orElseGet(this::drawnCluster);
             return new Identity(cluster, ringSeq, false, false);
         }
         final boolean isDue = latest.agreed().nodes().isSubsetOf(ring())
@@ -410,6 +416,10 @@ final class RosterAgreement {
         return identified.containsAll(wantedBy.keySet())
                 ? known.settled()
                 : new Identity(known.cluster(), ringSeq, false, false);
+    }
+
+    private ClusterId drawnCluster() {
+        return new ClusterId((members.get(0).claim().randomBits() + 2 * ringSeq) | 1);
     }
 
     private NodeSet ring() {

@@ -34,4 +34,13 @@ final class PeopleHistoryTest {
             return true;
         });
     }
+
+    /** A new cluster begins beside the roster of another one, and later meets a file of that one. */
+    @Test
+    void shouldNotMistakeTheFileOfAnotherClusterForItsOwn() {
+        new Histories(HistoryKind.PEOPLE, 5).run(7_936_032, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }

@@ -243,6 +243,19 @@ final class PeopleTest {
         assertThat(identityOf(2)).isEqualTo(identity);
     }
 
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void shouldNotTakeTheIdentityOfAReusedHost(final SimulatedCluster simulated) throws IOException {
+        final TreeMap<NodeId, Integer> votes = new TreeMap<>();
+        IntStream.rangeClosed(1, 5).forEach(node -> votes.put(NodeId.of(node), 1));
+        final Identity foreign = new Identity(new ClusterId(9), 4, true, false);
+        new RosterFile(simulated.host(2).files(), NodeId.of(2))
+                .write(new RosterRecord(1, new Roster(votes, 5, TallyModes.PLAIN), Optional.empty(), foreign), "shop");
+
+        begin(simulated, 1, 1, 1);
+
+        assertThat(identityOf(1)).isNotEqualTo(foreign.cluster()).isEqualTo(identityOf(2));
+    }
+
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldNotCountAnAdoptedCopyBesideItsOwnState(final SimulatedCluster simulated, @TempDir final Path folder)
             throws IOException {
