@@ -27,7 +27,7 @@ public sealed interface DataDestination {
             return new InetSocketAddress(AeronLinkSettings.resolve(group), port);
         }
 
-        /** Where receivers send their reports. */
+        /** Where receivers of older builds send their reports. */
         InetSocketAddress controlAddress() {
             final byte[] address = AeronLinkSettings.resolve(group).getAddress();
             address[address.length - 1]++;

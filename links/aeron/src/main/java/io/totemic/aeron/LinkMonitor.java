@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,12 +49,19 @@ final class LinkMonitor {
     }
 
     private final IntConsumer onFailover;
+    private final IntFunction<String> groupProblems;
     private final ProbeFrames frames = new ProbeFrames();
     private UdpLink[] links = {};
     private Peer[] peers = {};
 
-    /** {@code onFailover} gets the number of a peer whose frames have moved to another link. */
-    LinkMonitor(final IntConsumer onFailover) {
+    /**
+     * A monitor without links.
+     *
+     * @param onFailover gets the number of a peer whose frames have moved to another link
+     * @param groupProblems says why the peer with a number gets no data by the multicast group; empty if it does
+     */
+    LinkMonitor(final IntConsumer onFailover, final IntFunction<String> groupProblems) {
+        this.groupProblems = groupProblems;
         this.onFailover = onFailover;
     }
 
@@ -128,7 +136,7 @@ final class LinkMonitor {
             final String problem = problem(link, node, nowNs);
             final boolean isOtherProblem = !problem.equals(peer.reportedProblems[link.number()]);
             peer.reportedProblems[link.number()] = problem;
-            if ((link.isPinged() && (isNews || isOverdue)) || (isOtherProblem && !problem.isEmpty())) {
+            if ((link.isPinged() && (isNews || isOverdue)) || (isOtherProblem && (isConnected || !problem.isEmpty()))) {
                 peer.reportedDown = isConnected ? peer.reportedDown & ~bit : peer.reportedDown | bit;
                 log(status(link, node, nowNs));
             }
@@ -161,7 +169,7 @@ final class LinkMonitor {
                     status.link(),
                     status.peer(),
                     address,
-                    status.isConnected() ? "up" : "down",
+                    status.isConnected() ? "impaired" : "down",
                     status.problem());
         } else if (status.isConnected()) {
             LOG.info("Link {} to node {} ({}) is up", status.link(), status.peer(), address);
@@ -171,8 +179,10 @@ final class LinkMonitor {
     }
 
     private String problem(final UdpLink link, final int node, final long nowNs) {
-        final boolean isDown = state(link, node, nowNs) == LinkStatus.State.DOWN;
-        return isDown && link.paths() != null ? link.paths().problem(node, nowNs) : "";
+        if (state(link, node, nowNs) != LinkStatus.State.DOWN) {
+            return groupProblems.apply(node);
+        }
+        return link.paths() == null ? "" : link.paths().problem(node, nowNs);
     }
 
     private LinkStatus.State state(final UdpLink link, final int node, final long nowNs) {

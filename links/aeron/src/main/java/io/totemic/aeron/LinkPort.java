@@ -60,8 +60,10 @@ final class LinkPort implements AutoCloseable {
     private final LinkReader reader = new LinkReader();
     private final LinkMonitor monitor;
     private final List<UdpLink> retired = new ArrayList<>();
-    private final InetSocketAddress group;
-    private final InetSocketAddress groupControl;
+
+    /** Null if data is sent to each peer. */
+    private final MulticastGroup group;
+
     private UdpLink[] links = {};
     private int narrowestBytes = PathSearch.SAFE_BYTES;
     private Consumer<LastWill> heir = will -> {};
@@ -87,10 +89,10 @@ final class LinkPort implements AutoCloseable {
         this.host = host;
         this.counters = counters;
         this.watch = watch;
-        this.monitor = new LinkMonitor(onFailover);
-        final boolean hasGroup = settings.dataDestination() instanceof DataDestination.Multicast;
-        this.group = hasGroup ? ((DataDestination.Multicast) settings.dataDestination()).dataAddress() : null;
-        this.groupControl = hasGroup ? ((DataDestination.Multicast) settings.dataDestination()).controlAddress() : null;
+        this.monitor = new LinkMonitor(onFailover, this::groupProblem);
+        this.group = settings.dataDestination() instanceof DataDestination.Multicast multicast
+                ? new MulticastGroup(multicast.dataAddress(), monitor)
+                : null;
         this.sessionIds = new SessionIds(settings.self(), System.nanoTime());
         change(settings);
         try {
@@ -227,6 +229,9 @@ final class LinkPort implements AutoCloseable {
         }
         if (nowNs - nextTickNs >= 0) {
             nextTickNs = nowNs + TICK_NS;
+            if (group != null) {
+                group.tick(links[0], datagramBytes(), nowNs);
+            }
             if (monitor.tick(nowNs)) {
                 report();
             }
@@ -253,6 +258,10 @@ final class LinkPort implements AutoCloseable {
         }
     }
 
+    private String groupProblem(final int peer) {
+        return group == null ? "" : group.problem(peer);
+    }
+
     private String problem() {
         return Stream.of(links).anyMatch(link -> link.socket().isOpen()) ? "" : links[0].problem();
     }
@@ -270,7 +279,11 @@ final class LinkPort implements AutoCloseable {
     int onOwnFrame(final UnsafeBuffer frame, final int length, final InetSocketAddress source, final long nowNs) {
         final LastWill will = WillDatagram.read(frame, length);
         if (will == null) {
-            return reader.current().paths().onProbe(frame, length, source, nowNs);
+            final int bytes = reader.current().paths().onProbe(frame, length, source, nowNs);
+            if (group != null && bytes > 0) {
+                group.onFrame(links[0], frame, source);
+            }
+            return bytes;
         }
         heir.accept(will);
         return WillDatagram.frameBytes();
@@ -330,13 +343,13 @@ final class LinkPort implements AutoCloseable {
         if (node != EVERYONE) {
             return sendToPeer(frames, from, to, node);
         }
-        if (group != null) {
-            return links[0].send(frames, from, to, datagramBytes(), group) == 0 ? 0 : to - from;
+        if (group != null && group.send(links[0], frames, from, to, datagramBytes()) == 0) {
+            return 0;
         }
         final PeerAddresses addresses = addresses();
         int least = to - from;
         for (int peer = 0; peer < addresses.numbers(); peer++) {
-            if (addresses.isPeer(peer)) {
+            if (addresses.isPeer(peer) && (group == null || group.needsCopy(links[0], peer))) {
                 least = Math.min(least, sendToPeer(frames, from, to, peer));
             }
         }
@@ -368,10 +381,9 @@ final class LinkPort implements AutoCloseable {
         return isFull && !isTaken ? 0 : to - from;
     }
 
-    /** Sends a receiver's report to the sender; reports about the data of a multicast group go to the group instead. */
+    /** Sends a receiver's report to the sender. Never by the multicast group, which the sender may not receive. */
     int sendReport(final ByteBuffer report, final InetSocketAddress sender) {
         final int bytes = report.remaining();
-        final boolean isOfGroup = groupControl != null && Segments.reportedStreamId(report) == AeronSession.DATA_STREAM;
         final int peer = sessionIds.peerOf(Segments.reportedSessionId(report));
         if (peer != SessionIds.NOBODY && hadOtherLinks) {
             // Aeron remembers the address at which the stream began, whose link may be dead or gone.
@@ -379,7 +391,7 @@ final class LinkPort implements AutoCloseable {
         }
         final InetSocketAddress receiver =
                 peer == SessionIds.NOBODY ? sender : addresses().replacing(peer, sender);
-        final int sent = links[0].socket().send(report, isOfGroup ? groupControl : receiver);
+        final int sent = links[0].socket().send(report, receiver);
         return sent == LinkSocket.NO_WAY ? bytes : sent;
     }
 

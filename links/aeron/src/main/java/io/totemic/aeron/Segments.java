@@ -14,7 +14,6 @@ import org.agrona.BitUtil;
 final class Segments {
 
     /** In a receiver's report, after the session id. */
-    private static final int REPORTED_STREAM_ID_OFFSET = 12;
 
     private static final int REPORTED_SESSION_ID_OFFSET = 8;
 
@@ -62,11 +61,6 @@ final class Segments {
     /** Session of the first frame, which is a data or a setup frame. */
     static int sessionId(final ByteBuffer frames) {
         return littleEndianInt(frames, frames.position() + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
-    }
-
-    /** Stream that a receiver's report refers to. */
-    static int reportedStreamId(final ByteBuffer report) {
-        return littleEndianInt(report, report.position() + REPORTED_STREAM_ID_OFFSET);
     }
 
     /** Session that a receiver's report refers to. */

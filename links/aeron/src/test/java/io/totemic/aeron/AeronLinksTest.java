@@ -13,6 +13,7 @@ import io.totemic.aeron.LinkCounters.Counter;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.LinkState;
+import io.totemic.totem.link.LinkStatus;
 import io.totemic.totem.link.PortTakenException;
 import io.totemic.totem.link.SharedFolder;
 import java.net.DatagramPacket;
@@ -28,9 +29,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -349,6 +352,35 @@ final class AeronLinksTest {
             bench.await(
                     () -> bench.data.get(1).size() == 100 && bench.data.get(2).size() == 100);
             assertThat(bench.data.get(0)).as("own frames").isEmpty();
+        }
+    }
+
+    @Test
+    void shouldSendDataByUnicastToANodeThatDoesNotReceiveTheGroup() {
+        // Node 3 listens at another port, so it receives nothing of the group, and the others nothing of its.
+        final IntFunction<DataDestination> groups = id -> new Multicast("239.20.90.1", id == 3 ? 35419 : 35425);
+        try (LinkBench bench = new LinkBench(3, 35424, WINDOW, 1500, groups, id -> LinkHost.system())) {
+            final AtomicReference<LinkState> state = new AtomicReference<>();
+            bench.node(1).onState(state::set);
+            bench.await(() -> !state.get().failed().isEmpty());
+            assertThat(state.get().failed())
+                    .singleElement()
+                    .extracting(LinkStatus::sentence, InstanceOfAssertFactories.STRING)
+                    .contains("to node 3", "multicast group 239.20.90.1");
+
+            // More than a window, so the reports of the receivers must get through as well.
+            for (int i = 1; i <= 2 * WINDOW / 1000; i++) {
+                final int sent = i;
+                bench.node(1).multicastData(LinkBench.frame(i, 1000), 0, 1000);
+                bench.node(3).multicastData(LinkBench.frame(i, 1000), 0, 1000);
+                bench.await(() -> bench.data.get(0).size() == sent
+                        && bench.data.get(1).size() == 2 * sent
+                        && bench.data.get(2).size() == sent);
+            }
+            bench.node(1).onState(state::set);
+            assertThat(state.get().find(0, new NodeId(2)).orElseThrow().total().sentBytes())
+                    .as("node 2 has got the data by the group")
+                    .isLessThan(WINDOW);
         }
     }
 

@@ -39,10 +39,20 @@ final class LinkBench implements AutoCloseable {
             final int netmtuBytes,
             final DataDestination destination,
             final IntFunction<LinkHost> hosts) {
+        this(nodes, port, windowBytes, netmtuBytes, id -> destination, hosts);
+    }
+
+    LinkBench(
+            final int nodes,
+            final int port,
+            final int windowBytes,
+            final int netmtuBytes,
+            final IntFunction<DataDestination> destinations,
+            final IntFunction<LinkHost> hosts) {
         isPaused = new boolean[nodes + 1];
         for (int id = 1; id <= nodes; id++) {
             links.add(new AeronLinks(
-                    settings(id, nodes, port, windowBytes, netmtuBytes, destination, Optional.empty()),
+                    settings(id, nodes, port, windowBytes, netmtuBytes, destinations.apply(id), Optional.empty()),
                     hosts.apply(id)));
             data.add(new ArrayList<>());
             tokens.add(new ArrayList<>());

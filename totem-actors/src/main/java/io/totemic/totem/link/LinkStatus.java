@@ -85,8 +85,11 @@ public record LinkStatus(
 
     /** For logs and warnings, such as {@code link 1 to node 2 is down}, with the problem if one is known. */
     public String sentence() {
-        return "link " + link + " to node " + peer + (isConnected() ? " is up" : " is down")
-                + (problem.isEmpty() ? "" : ": " + problem);
+        final String name = "link " + link + " to node " + peer;
+        if (problem.isEmpty()) {
+            return name + (isConnected() ? " is up" : " is down");
+        }
+        return name + (isConnected() ? " is impaired: " : " is down: ") + problem;
     }
 
     /** Packets of all kinds. */
