@@ -4,6 +4,7 @@
  */
 package io.totemic.calls;
 
+import io.totemic.log.NodeLoggers;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -54,6 +55,7 @@ final class ChainingExecutor extends AbstractExecutorService {
     private void runNext() {
         final Chain chain = waiting.remove();
         RUNNING.set(chain);
+        NodeLoggers.markThreadAsUrgent();
         try {
             for (int ran = 0; !chain.tasks.isEmpty() && (ran < TASKS_PER_TURN || waiting.isEmpty()); ran++) {
                 chain.tasks.removeFirst().run();

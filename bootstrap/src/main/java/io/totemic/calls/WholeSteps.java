@@ -5,12 +5,12 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stops an actor that has not finished handling a message. After an exception Pekko does so itself. After an error of
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class WholeSteps<T> extends BehaviorInterceptor<T, T> {
 
-    private static final Logger CPG = LoggerFactory.getLogger("totemic.CPG");
+    private static final Logger CPG = NodeLoggers.get("totemic.CPG");
 
     private Behavior<T> started;
     private boolean isInStep;

@@ -7,6 +7,7 @@ package io.totemic.discovery;
 import io.totemic.discovery.core.ClusterState;
 import io.totemic.discovery.core.NodeDiscovery;
 import io.totemic.discovery.core.NodelistChange;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Asks DNS for the nodes of the cluster at an interval: starts the node when they are there, and then follows them. */
 public final class DiscoveryActor extends AbstractBehavior<DiscoveryActor.Command> {
@@ -49,7 +49,7 @@ public final class DiscoveryActor extends AbstractBehavior<DiscoveryActor.Comman
 
     private record ProposalEnded(ReloadResult result) implements Command {}
 
-    private static final Logger CFG = LoggerFactory.getLogger("totemic.CFG");
+    private static final Logger CFG = NodeLoggers.get("totemic.CFG");
 
     private final TimerScheduler<Command> timers;
     private final DiscoverySettings settings;

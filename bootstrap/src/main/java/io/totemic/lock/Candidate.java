@@ -5,11 +5,11 @@
 package io.totemic.lock;
 
 import io.totemic.calls.Refresh;
+import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Waits for the lock of a {@link LeaderElection}, and again whenever it has lost or released it. One task at a time
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Candidate {
     static final String KEY = "leader";
-    private static final Logger LOCK = LoggerFactory.getLogger("totemic.LOCK");
+    private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     private final Locks locks;
 

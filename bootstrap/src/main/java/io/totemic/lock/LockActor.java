@@ -27,6 +27,7 @@ import io.totemic.lock.core.LockEffect;
 import io.totemic.lock.core.LockRequests;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.core.Owner;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
@@ -54,7 +55,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The lock of one node: a replica of its state, {@link LockRequests}, and a {@link RingWatch}. */
 final class LockActor extends AbstractBehavior<Command> implements LockEffect.Handler {
@@ -67,7 +67,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
 
     private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
 
-    private static final Logger LOCK = LoggerFactory.getLogger("totemic.LOCK");
+    private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     private final String name;
     private final TimerScheduler<Command> timers;

@@ -38,6 +38,7 @@ import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableRequests;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.VoteQuorum;
@@ -73,7 +74,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The lock table of one node: a replica of its state, {@link TableRequests}, and a {@link RingWatch}. */
 final class LockTableActor extends AbstractBehavior<Command> implements TableEffect.Handler {
@@ -89,7 +89,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     /** Pekko's timers accept no more than 248 days. */
     private static final Duration PATIENCE_MAX = Duration.ofDays(200);
 
-    private static final Logger LOCK = LoggerFactory.getLogger("totemic.LOCK");
+    private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     /** A request, either of an actor or of a caller. */
     private record Claim(String key, ActorRef<Event> owner, Caller caller) {}

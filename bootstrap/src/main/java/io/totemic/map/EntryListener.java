@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.calls.Refresh;
+import io.totemic.log.NodeLoggers;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Stored;
 import java.util.Optional;
@@ -13,11 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Compares what a listener was told with the map as it is now, so that nothing queues up behind a slow one. */
 final class EntryListener<K, V> implements Subscription {
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     /** The calls of the listener between two states; the first is null at the beginning. */
     interface Step<K, V> {

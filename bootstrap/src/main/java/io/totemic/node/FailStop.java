@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
@@ -14,7 +15,6 @@ import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Terminates a node when anything in it throws, be it an exception or an error of the JVM: the failed step may be half
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FailStop {
 
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     private final NodeId self;
     private final NodeRuntime runtime;

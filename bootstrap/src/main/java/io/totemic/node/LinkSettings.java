@@ -9,17 +9,17 @@ import io.totemic.aeron.DataDestination;
 import io.totemic.aeron.ReceiveBuffer;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.TransportConfig;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkPlan;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Derives the settings of a node's link from the configuration of the cluster. */
 final class LinkSettings {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
 
     private static final int SHORTEST_FRAME_BUDGET_BYTES = 1280;
 

@@ -21,6 +21,7 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.core.CpgCounters;
+import io.totemic.log.NodeLoggers;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -44,7 +45,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContext;
 
 /**
@@ -343,7 +343,7 @@ public final class NodeFacade implements TotemicNode {
     private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {
         final CompletableFuture<Done> left = requests.doneAtEnd();
         if (replicas.users().isLeftInUse()) {
-            LoggerFactory.getLogger("totemic.LOCK")
+            NodeLoggers.get("totemic.LOCK")
                     .warn("A lock is still held, or a singleton or leader has not stopped: the node ends without"
                             + " notice, and the others take over when its process has ended or after their timeouts");
         }

@@ -12,6 +12,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.CpgActor;
 import io.totemic.cpg.SendLine;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.membership.SealRing;
 import io.totemic.membership.core.MembershipSettings;
@@ -64,7 +65,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The guardian of one node: spawns the protocol actors on the ring loop, wires them, and stops them all when one of
@@ -157,7 +157,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         }
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.CFG");
+    private static final Logger LOG = NodeLoggers.get("totemic.CFG");
 
     /** Time for the LEAVE to be sent before the link is closed. */
     private static final Duration LEAVE_SETTLES = Duration.ofMillis(20);

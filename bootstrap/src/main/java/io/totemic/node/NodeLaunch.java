@@ -14,6 +14,7 @@ import io.totemic.config.ProtectionConfig;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.journal.ProbePair;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -38,7 +39,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.util.control.NonFatal;
 
 /** Opens what a real node needs of its host, and spawns its guardian on the ring loop. */
@@ -49,7 +49,7 @@ record NodeLaunch(
         Replicas replicas,
         NodeJournal journal,
         Executor callbacks) {
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     /** Blocks. */
     void open(

@@ -18,6 +18,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.discovery.DiscoveryActor;
 import io.totemic.discovery.DiscoverySettings;
 import io.totemic.journal.NodeJournal;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
@@ -38,12 +39,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts the node of an actor system once: from settings, or when DNS lists enough nodes. Safe from any thread. */
 @InternalApi
 public final class NodeStarter {
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     /**
      * The node leaves in the first of these phases. The others wait for the same departure, because a phase times out,

@@ -12,6 +12,7 @@ import io.totemic.config.ConfigChange;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
 import io.totemic.config.ConfigProblem;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeSet;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The cluster's settings on a node that an application has started, which has no configuration file. They change when a
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RunningSettings implements ConfigurationFile {
 
-    private static final Logger CFG = LoggerFactory.getLogger("totemic.CFG");
+    private static final Logger CFG = NodeLoggers.get("totemic.CFG");
 
     private static final String PROPOSAL = "proposed configuration";
     private static final String CLUSTER = "totemic.cluster";

@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import java.util.List;
@@ -13,7 +14,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Receives events on the ring loop and passes them to a listener on an executor, one batch after the other, with one
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SerialListener implements MemberListener {
 
-    private static final Logger CPG = LoggerFactory.getLogger("totemic.CPG");
+    private static final Logger CPG = NodeLoggers.get("totemic.CPG");
 
     private final String group;
     private final MemberListener listener;

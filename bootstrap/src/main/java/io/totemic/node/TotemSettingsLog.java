@@ -5,13 +5,13 @@
 package io.totemic.node;
 
 import io.totemic.config.TotemConfig;
+import io.totemic.log.NodeLoggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the effective values of the section totem at debug level when a node starts, in Corosync's wording. */
 final class TotemSettingsLog {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     private TotemSettingsLog() {}
 

@@ -18,6 +18,7 @@ import io.totemic.PayloadType;
 import io.totemic.UnreadableMessageException;
 import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.nio.BufferUnderflowException;
@@ -38,7 +39,6 @@ import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Encodes messages of one type with the serializer that Pekko is configured to use for them, or as CBOR by Jackson if
@@ -63,7 +63,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private static final String REMEDY = ". Declare the exact type, with its type arguments (PayloadType); make a"
             + " common supertype a sealed interface, or give it @JsonTypeInfo; or use a PayloadCodec";
 
-    private static final Logger CPG = LoggerFactory.getLogger("totemic.CPG");
+    private static final Logger CPG = NodeLoggers.get("totemic.CPG");
 
     private final JavaType type;
     private final Serialization serialization;

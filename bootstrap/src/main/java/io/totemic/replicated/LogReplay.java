@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.LogEntry;
@@ -20,12 +21,11 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Builds the state of a durable replica from the file that {@link StateLog} has written. Blocks. */
 final class LogReplay<S, C> {
 
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     /** What was found in the file at {@code path}. */
     record Loaded<S>(S state, Recovered recovered, LogTail tail, String path) {}

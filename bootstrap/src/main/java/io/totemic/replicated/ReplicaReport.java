@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.Replicas;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
@@ -22,13 +23,12 @@ import io.totemic.replicated.core.Standing;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Tells operators what a replica does: in the log, and by the readiness of its node. */
 final class ReplicaReport {
 
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     private final String group;
     private final Replica core;

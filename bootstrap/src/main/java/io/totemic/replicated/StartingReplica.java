@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.quorum.VoteQuorum;
@@ -42,7 +43,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A replica before it is a member of its group. A durable one reads its file first: as a member, it would keep all
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StartingReplica<S, C, R> {
 
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     private static final String NOT_JOINED =
             "the replica has not joined its group yet, and too many commands are waiting for that";
 

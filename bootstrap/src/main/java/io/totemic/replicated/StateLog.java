@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.PayloadCodec;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.ReplicaSet;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the file of a durable replica up to date. One write is under way at a time, and the entries that are applied
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StateLog<S> {
 
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     /** Nodes write their snapshots at so many different lengths, so that a majority continues meanwhile. */
     private static final int STAGGERS = 7;

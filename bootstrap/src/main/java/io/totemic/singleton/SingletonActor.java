@@ -7,6 +7,7 @@ package io.totemic.singleton;
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.lock.DistributedLock;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -35,7 +36,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Acquires the lock of the singleton on one node and runs the instance while the node has it. Applies the effects of
@@ -48,7 +48,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     /** After this time, a leaving node waits only for its instance, not for the cluster to take note. */
     private static final Duration DEPARTURE = Duration.ofSeconds(2);
 
-    private static final Logger SINGLETON = LoggerFactory.getLogger("totemic.SINGLETON");
+    private static final Logger SINGLETON = NodeLoggers.get("totemic.SINGLETON");
 
     private final String name;
     private final ActorRef<DistributedLock.Command> lock;

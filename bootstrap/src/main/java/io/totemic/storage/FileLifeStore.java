@@ -4,6 +4,7 @@
  */
 package io.totemic.storage;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileCondition;
 import java.io.IOException;
 import java.util.Collection;
@@ -11,12 +12,11 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a {@link LivesFile} up to date. */
 final class FileLifeStore implements LifeStore {
 
-    private static final Logger REPLICA = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     private final LivesFile file;
     private final Life unlisted;

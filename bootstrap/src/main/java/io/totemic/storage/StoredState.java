@@ -6,6 +6,7 @@ package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.FileRingIdStore;
@@ -33,7 +34,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a node finds in its state directory when it starts, checked and ready for use. The simulator opens its disks
@@ -48,7 +48,7 @@ public record StoredState(
         RosterStore rosters,
         LifeStore lives,
         PromiseStore promises) {
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     /** Lower sequences were counted from 0, by Corosync. They stay low, for clients that keep only 32 bits. */
     private static final long FIRST_SEQUENCE_BY_CLOCK = 1L << 32;

@@ -5,6 +5,7 @@
 package io.totemic.supervision;
 
 import io.totemic.TotemicNode;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
@@ -30,7 +31,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs an actor as {@link Supervision} decides, and passes all messages but its own on to it. */
 final class SupervisedActor<M> extends AbstractBehavior<Object> {
@@ -51,7 +51,7 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
 
     private static final int WAITING_MAX = 1_000;
 
-    private static final Logger SUPERVISOR = LoggerFactory.getLogger("totemic.SUPERVISOR");
+    private static final Logger SUPERVISOR = NodeLoggers.get("totemic.SUPERVISOR");
 
     private final String name;
     private final TimerScheduler<Object> timers;

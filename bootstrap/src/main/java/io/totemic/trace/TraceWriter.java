@@ -5,6 +5,7 @@
 package io.totemic.trace;
 
 import io.totemic.NodeProbe;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
@@ -33,7 +34,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records what a live node does in a file that {@code totemic check-trace} reads.
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TraceWriter implements NodeProbe, AutoCloseable {
 
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     /** The buffer prevents frames from being garbage collected, so it is no larger than a burst. */
     private static final int BUFFERED_LINES = 1 << 14;

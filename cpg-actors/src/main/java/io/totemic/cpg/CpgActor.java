@@ -7,6 +7,7 @@ package io.totemic.cpg;
 import io.totemic.cpg.core.ClosedGroups;
 import io.totemic.cpg.core.CpgEffect;
 import io.totemic.cpg.core.CpgSettings;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ProtocolMessage;
@@ -40,7 +41,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The closed process groups of one node; accepts {@link Cpg.Command} and {@link ServiceEvent}. Its core is
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements CpgEffect.Handler {
 
-    private static final Logger CPG = LoggerFactory.getLogger("totemic.CPG");
+    private static final Logger CPG = NodeLoggers.get("totemic.CPG");
     private static final Duration LOOK_AFTER_STALLED = Duration.ofSeconds(1);
 
     /** Limited because the token waits meanwhile. */

@@ -19,6 +19,7 @@ import io.totemic.config.SubsystemLogging;
 import io.totemic.config.SyslogFacility;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.ipc.linux.SystemLog;
+import io.totemic.log.NodeLoggers;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,6 +34,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +63,7 @@ public final class NodeLogging {
     private final OutputStream errors;
     private final CorosyncLayout layout;
     private final Appender<ILoggingEvent> standardError;
+    private final Map<Appender<ILoggingEvent>, QueuedAppender> queues = new ConcurrentHashMap<>();
     private final Map<Path, LogfileAppender> logfiles = new TreeMap<>();
     private final Map<SyslogFacility, AsyncAppender> syslogs = new EnumMap<>(SyslogFacility.class);
     private FlightRecorder recorder;
@@ -100,6 +103,7 @@ public final class NodeLogging {
                 new NodeLogging(config, (LoggerContext) LoggerFactory.getILoggerFactory(), program, standardError);
         current = logging;
         logging.begin();
+        NodeLoggers.trustAppenders();
     }
 
     /** From now on, {@code recorder} receives all lines of the node, whatever their priority is. */
@@ -174,11 +178,12 @@ public final class NodeLogging {
     }
 
     /**
-     * Waits up to one second until syslog has received the lines that are still queued. To be called before the process
-     * ends.
+     * Waits up to one second for each target to receive the lines that are still queued. To be called before the
+     * process ends.
      */
     static void end() {
         if (current != null) {
+            current.queues.values().forEach(QueuedAppender::flush);
             current.syslogs.values().forEach(AsyncAppender::stop);
         }
     }
@@ -249,10 +254,10 @@ public final class NodeLogging {
     private void addTargets(final Logger logger, final LogTargets targets) throws StartFailure {
         final LogTargets.Logfile logfile = targets.logfile();
         if (isOnStandardError(targets)) {
-            add(logger, targets, logfile.priority(), standardError);
+            add(logger, targets, logfile.priority(), queued(standardError));
         }
         if (logfile.isOn()) {
-            add(logger, targets, logfile.priority(), logfile(Path.of(logfile.path())));
+            add(logger, targets, logfile.priority(), queued(logfile(Path.of(logfile.path()))));
         }
         final LogTargets.Syslog syslog = targets.syslog();
         if (syslog.isOn()) {
@@ -263,6 +268,10 @@ public final class NodeLogging {
                     syslogs.computeIfAbsent(
                             syslog.facility(), facility -> SystemLogAppender.started(context, facility, layout)));
         }
+    }
+
+    private QueuedAppender queued(final Appender<ILoggingEvent> appender) {
+        return queues.computeIfAbsent(appender, direct -> new QueuedAppender(context, direct));
     }
 
     private static void add(

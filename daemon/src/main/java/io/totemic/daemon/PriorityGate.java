@@ -6,11 +6,11 @@ package io.totemic.daemon;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
-import ch.qos.logback.core.AppenderBase;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import io.totemic.config.LogPriority;
 
 /** Passes on events of at least a certain priority. Several gates with different limits can lead to the same target. */
-final class PriorityGate extends AppenderBase<ILoggingEvent> {
+final class PriorityGate extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     private final LogPriority least;
     private final Appender<ILoggingEvent> target;

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipDeadline;
 import io.totemic.membership.core.MembershipEffect;
 import io.totemic.membership.core.MembershipFsm;
@@ -34,7 +35,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The actor of the membership protocol of one node. All decisions are made by {@link MembershipFsm}. */
 public final class MembershipActor extends AbstractBehavior<MembershipActor.Command>
@@ -125,8 +125,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     private record DeadlinesDue(long atNs) implements Command {}
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     private MembershipSettings settings;
     private final RingTime time;

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.LinkFault;
 import io.totemic.membership.core.MembershipEffect;
@@ -15,12 +16,11 @@ import io.totemic.protocol.SharedCapabilities;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes the log lines of the membership protocol, in Corosync's wording, and counts state changes. */
 final class MembershipLog {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     private long gatherEntered;
     private long operationalEntered;

@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.StateFiles;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code ev_tracking} in the state directory: a {@link CheckedFile} that begins with Corosync's 4 bytes.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>Differs from Corosync, which closes the file before it writes, so that nothing is stored.
  */
 public final class FileExpectedVotesStore implements ExpectedVotesStore {
-    private static final Logger VOTEQ = LoggerFactory.getLogger("totemic.VOTEQ");
+    private static final Logger VOTEQ = NodeLoggers.get("totemic.VOTEQ");
 
     private final CheckedFile file;
     private final Executor blocking;

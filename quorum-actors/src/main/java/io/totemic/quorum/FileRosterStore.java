@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileCondition;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.core.Identity;
@@ -15,11 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a {@link RosterFile} up to date. */
 public final class FileRosterStore implements RosterStore {
-    private static final Logger VOTEQ = LoggerFactory.getLogger("totemic.VOTEQ");
+    private static final Logger VOTEQ = NodeLoggers.get("totemic.VOTEQ");
 
     private final RosterFile file;
     private final String clusterName;

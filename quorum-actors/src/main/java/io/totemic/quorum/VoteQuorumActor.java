@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.ClusterId;
@@ -54,7 +55,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The actor of the votequorum service of one node. Accepts {@link VoteQuorum.Command}, {@link ServiceEvent} and the
@@ -62,8 +62,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> implements QuorumEffect.Handler {
 
-    private static final Logger QUORUM = LoggerFactory.getLogger("totemic.QUORUM");
-    private static final Logger VOTEQ = LoggerFactory.getLogger("totemic.VOTEQ");
+    private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
+    private static final Logger VOTEQ = NodeLoggers.get("totemic.VOTEQ");
 
     private final RingTally core;
     private final RingTime time;

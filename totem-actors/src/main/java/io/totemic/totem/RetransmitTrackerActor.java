@@ -4,6 +4,7 @@
  */
 package io.totemic.totem;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.membership.RingControl;
 import io.totemic.protocol.Effects;
@@ -21,7 +22,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The retransmit tracker of one node; accepts {@link TrackerCommand} and {@link RingControl}. Its core is
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessage> implements TrackerEffect.Handler {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     private final RingTime time;
     private final TotemFrames frames;

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
@@ -21,12 +22,11 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The sync barrier of one node. Its core is {@link SyncBarrier}. */
 public final class SyncBarrierActor extends AbstractBehavior<BarrierCommand> implements BarrierEffect.Handler {
 
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     private final SyncBarrier core;
     private final LeaseTerm lease;

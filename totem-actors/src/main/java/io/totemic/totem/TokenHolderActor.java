@@ -4,6 +4,7 @@
  */
 package io.totemic.totem;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.membership.SealRing;
 import io.totemic.protocol.Alarm;
@@ -24,14 +25,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The token holder of one node; accepts {@link HolderCommand} and {@link SealRing}. Its core is {@link TokenHolder}.
  */
 public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> implements HolderEffect.Handler {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     private final RingTime time;
     private final TotemFrames frames;

@@ -6,6 +6,7 @@ package io.totemic.ipc;
 
 import io.totemic.ipc.linux.Descriptor;
 import io.totemic.ipc.linux.Poller;
+import io.totemic.log.NodeLoggers;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
@@ -47,7 +48,10 @@ final class ClientLoop extends AbstractExecutorService implements Runnable {
     private volatile boolean isShutdown;
 
     ClientLoop(final String name, final ThreadFactory threads) {
-        thread = threads.newThread(this);
+        thread = threads.newThread(() -> {
+            NodeLoggers.markThreadAsUrgent();
+            run();
+        });
         thread.setName("totemic-clients-" + name);
         thread.start();
     }

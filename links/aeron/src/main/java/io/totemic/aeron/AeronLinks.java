@@ -8,6 +8,7 @@ import io.aeron.Publication;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.totemic.aeron.LinkCounters.Counter;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
@@ -38,7 +39,6 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@link Links} over Aeron with an embedded media driver. There is no thread besides the ring loop, which runs driver
@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AeronLinks implements Links {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AeronLinks.class);
+    private static final Logger LOG = NodeLoggers.get(AeronLinks.class);
     private static final int DATA = 1;
     private static final int FIRST_TOKEN = 2;
     private static final int ROUNDS_PER_DRIVE = 256;

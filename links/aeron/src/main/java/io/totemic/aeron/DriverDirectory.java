@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the directory of the driver's files, and removes those that killed nodes have left.
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DriverDirectory {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AeronLinks.class);
+    private static final Logger LOG = NodeLoggers.get(AeronLinks.class);
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     /** Directories claimed by this process, locked or not. */
     private static final Set<Path> LIVE = ConcurrentHashMap.newKeySet();

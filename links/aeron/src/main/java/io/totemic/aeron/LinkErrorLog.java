@@ -8,11 +8,11 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.ClientTimeoutException;
 import io.aeron.exceptions.ConductorServiceTimeoutException;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.InvariantViolation;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Receives every error of driver and client: counts it, logs at most one a second, and remembers whether driver or
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkErrorLog implements ErrorHandler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AeronLinks.class);
+    private static final Logger LOG = NodeLoggers.get(AeronLinks.class);
     private static final long LINE_INTERVAL_NS = 1_000_000_000L;
 
     private final LinkCounters counters;

@@ -6,6 +6,7 @@ package io.totemic.aeron;
 
 import io.totemic.config.LinkConfig;
 import io.totemic.config.LinksConfig;
+import io.totemic.log.NodeLoggers;
 import io.totemic.totem.link.LinkStatus;
 import io.totemic.totem.link.core.LinkChoice;
 import io.totemic.totem.link.core.LinkHealth;
@@ -20,13 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Pings the peers on all links, keeps the {@link LinkChoice} of each, and logs what changes. Called only by the loop.
  */
 final class LinkMonitor {
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
 
     /** What is known and was reported of one peer. Sets of links have a bit for each number. */
     private static final class Peer {

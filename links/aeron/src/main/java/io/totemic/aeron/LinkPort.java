@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.config.LinkConfig;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.link.LinkPlan;
@@ -27,7 +28,6 @@ import java.util.stream.Stream;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The layer between Aeron's logs and the network: the links, which of them each frame takes, and how long datagrams may
@@ -40,7 +40,7 @@ final class LinkPort implements AutoCloseable {
     /** Destination of frames for all peers. */
     static final int EVERYONE = -1;
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final int UNROUTED = -2;
 
     private static final long FIRST_LOOKUPS_MS = TimeUnit.SECONDS.toMillis(2);

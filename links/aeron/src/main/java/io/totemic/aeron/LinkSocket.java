@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.aeron.LinkCounters.Counter;
+import io.totemic.log.NodeLoggers;
 import io.totemic.totem.link.PortTakenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The one UDP port of a node on a link. Everything is sent from it and received on it, so a firewall that passes this
@@ -42,7 +42,7 @@ final class LinkSocket implements AutoCloseable {
     /** The kernel did not accept the batch, but may accept each datagram by itself. */
     static final int NOT_CUT = -2;
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
 
     /** The former address is kept until nothing has arrived there for this time: not all nodes may know the new one. */
     static final long FORMER_KEPT_NS = TimeUnit.MINUTES.toNanos(1);

@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -23,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The nodes of the nodelist and their addresses. Names are resolved by a separate thread, because that may take as long
@@ -42,7 +42,7 @@ final class PeerAddresses implements AutoCloseable {
     /** The number of a node that is not in the nodelist. */
     static final int UNLISTED = -1;
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final Pattern IPV4_LITERAL = Pattern.compile("[0-9.]+");
 
     /**

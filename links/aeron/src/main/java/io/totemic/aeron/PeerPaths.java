@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.LinkStatus.Kind;
 import io.totemic.totem.link.core.LinkHealth;
@@ -12,7 +13,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Determines how long datagrams may be: as long as the narrowest path to a peer that is heard carries.
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerPaths {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long HEARD_NS = TimeUnit.SECONDS.toNanos(3);
 

@@ -4,13 +4,13 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.log.NodeLoggers;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs who sends to this node without being a peer: one line for each address, again after ten minutes. Only a limited
@@ -21,7 +21,7 @@ final class Strangers {
     static final int MOST = 16;
     static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
 
     private final Map<InetAddress, Long> reportedNs = new HashMap<>();
 

@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.config.LinkConfig;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.PortTakenException;
@@ -16,11 +17,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One link: its socket, the addresses of the peers on it, and the paths to them. Called only by the loop. */
 final class UdpLink implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final int IPV4_AND_UDP_HEADER_BYTES = 28;
     private static final int IPV6_AND_UDP_HEADER_BYTES = 48;
 

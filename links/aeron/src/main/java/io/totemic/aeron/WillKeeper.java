@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.totem.link.LastWill;
 import java.io.File;
 import java.io.IOException;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A small helper process that notifies the other nodes when this process has ended, for whatever reason: the operating
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WillKeeper {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
     static final List<String> SHELLS = List.of("/bin/bash", "/usr/bin/bash", "/usr/local/bin/bash");
     private static final int BY_SIGNAL = 128;
     private static final long REPLACE_AFTER_S = 1;

@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.lease;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
@@ -13,12 +14,11 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The file {@code promise_<node id>} in the state directory: a {@link CheckedFile} with a time in ns, u64. */
 public record FilePromiseStore(CheckedFile file, Executor blocking) implements PromiseStore {
 
-    private static final Logger QUORUM = LoggerFactory.getLogger("totemic.QUORUM");
+    private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
 
     /** The file of this node. */
     public static CheckedFile fileOf(final StateFiles files, final NodeId node) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.lease;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
@@ -36,7 +37,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the quorum lease of one node, and its promises to others. It is a part of the votequorum actor, because the
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaseKeeper {
 
-    private static final Logger QUORUM = LoggerFactory.getLogger("totemic.QUORUM");
+    private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
 
     private final LeaseEnvironment environment;
     private final LeaseTerm term;

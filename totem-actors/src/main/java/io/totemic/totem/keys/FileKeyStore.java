@@ -6,6 +6,7 @@ package io.totemic.totem.keys;
 
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the key state in the file {@code keys} of the state directory, a {@link CheckedFile}: activation u64, active
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileKeyStore implements KeyStore {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
     private static final int STATE_BYTES = 12;
 
     private final CheckedFile file;

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.keys;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -30,7 +31,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes the keys of one node; accepts {@link Rekeying.Command} and {@link ServiceEvent}. Its core is
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> implements KeyEffect.Handler {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     private final KeyAgreement core;
     private final KeyRing ring;

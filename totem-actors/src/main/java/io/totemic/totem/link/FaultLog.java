@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.codec.FrameFault;
 import java.util.EnumMap;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs why frames are dropped: one line a minute for each kind of fault and source, however many frames there are. A
@@ -21,7 +21,7 @@ final class FaultLog {
 
     static final long INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
     private static final String LINE = "Dropped a frame {}: {} ({} of this kind so far, logged once a minute)";
 
     /** How often a kind of fault came from a source, and when it was last logged. */

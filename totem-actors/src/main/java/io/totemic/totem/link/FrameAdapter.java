@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.FrameCodec;
@@ -29,7 +30,6 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes frames from the link to the protocol actors: has each one checked, decodes it once, and sends it to the actor
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FrameAdapter implements LoopDuty {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FrameAdapter.class);
+    private static final Logger LOG = NodeLoggers.get(FrameAdapter.class);
 
     private final Links links;
     private final FrameIntake intake;

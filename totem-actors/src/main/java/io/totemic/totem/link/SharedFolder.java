@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
@@ -18,7 +19,6 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates and removes entries of a folder to which other users can write, such as {@code /dev/shm}. A name proves
@@ -28,7 +28,7 @@ public final class SharedFolder {
     /** System property: a private directory in memory, which links prefer to the shared ones. */
     public static final String RUN_DIRECTORY_PROPERTY = "io.totemic.run-directory";
 
-    private static final Logger LOG = LoggerFactory.getLogger(SharedFolder.class);
+    private static final Logger LOG = NodeLoggers.get(SharedFolder.class);
 
     private static volatile UserPrincipal ownUser;
 

@@ -4,11 +4,11 @@
  */
 package io.totemic.totem.loop;
 
+import io.totemic.log.NodeLoggers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes tasks from the loop to another executor, at the end of the turn. Waking its thread takes time, and the thread
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EndOfTurn implements Executor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(EndOfTurn.class);
+    private static final Logger LOG = NodeLoggers.get(EndOfTurn.class);
 
     private final RingLoop loop;
     private final Executor executor;

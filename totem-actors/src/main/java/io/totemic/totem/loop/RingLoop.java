@@ -5,6 +5,7 @@
 package io.totemic.totem.loop;
 
 import io.totemic.config.IdleStrategy;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.RingTime;
 import java.lang.management.GarbageCollectorMXBean;
@@ -26,7 +27,6 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.apache.pekko.actor.ActorSystem;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The one thread of a node: executor of its protocol actors, clock of their alarms, and duty cycle of its link.
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RingLoop extends AbstractExecutorService implements RingTime, Runnable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RingLoop.class);
+    private static final Logger LOG = NodeLoggers.get(RingLoop.class);
     private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
     private static final int RUNNING = 0;
     private static final int SHUTDOWN = 1;

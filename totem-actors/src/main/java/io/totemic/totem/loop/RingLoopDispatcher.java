@@ -5,6 +5,7 @@
 package io.totemic.totem.loop;
 
 import com.typesafe.config.Config;
+import io.totemic.log.NodeLoggers;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
@@ -56,12 +57,14 @@ public final class RingLoopDispatcher extends ExecutorServiceConfigurator {
     private ExecutorService start(final String name, final boolean isTheRing, final ThreadFactory threads) {
         final RingLoop[] self = new RingLoop[1];
         final ThreadFactory forgetting = turns -> threads.newThread(() -> {
+            NodeLoggers.markThreadAsUrgent();
             try {
                 turns.run();
             } finally {
                 if (isTheRing) {
                     LOOPS.remove(system, self[0]);
                 }
+                NodeLoggers.flush();
             }
         });
         final RingLoop loop = new RingLoop(name, settings, forgetting);

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.reload;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
@@ -35,7 +36,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reloads the configuration file of one node together with the other members; accepts {@link Reloading.Command} and
@@ -46,7 +46,7 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
     /** How long members may take to read their files. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Logger CFG = LoggerFactory.getLogger("totemic.CFG");
+    private static final Logger CFG = NodeLoggers.get("totemic.CFG");
 
     private final ReloadAgreement core;
     private final ConfigVersions versions;

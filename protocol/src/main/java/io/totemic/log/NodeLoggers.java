@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.log;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The loggers of all code that may run on the ring loop or between a replica and the ring. An application's appenders
+ * may wait for a disk, so the lines of those threads pass through a {@link LogQueue}. Other threads log directly.
+ */
+public final class NodeLoggers {
+    private static final ThreadLocal<Boolean> IS_URGENT = ThreadLocal.withInitial(() -> false);
+    private static final LogQueue QUEUE =
+            new LogQueue(warning -> LoggerFactory.getLogger("totemic.MAIN").warn(warning));
+
+    private static volatile boolean areAppendersQueued;
+
+    private NodeLoggers() {}
+
+    /** The logger with this name. */
+    public static Logger get(final String name) {
+        return new DeferringLogger(LoggerFactory.getLogger(name), NodeLoggers::defers, QUEUE);
+    }
+
+    /** The logger with the name of this class. */
+    public static Logger get(final Class<?> owner) {
+        return get(owner.getName());
+    }
+
+    /** From now on, the calling thread never waits for the log. */
+    public static void markThreadAsUrgent() {
+        IS_URGENT.set(true);
+    }
+
+    /** Whether the calling thread must not wait for the log. */
+    public static boolean isThreadUrgent() {
+        return IS_URGENT.get();
+    }
+
+    /**
+     * Declares that all appenders of this process have queues of their own, as those of the daemon do. Lines then reach
+     * them at once, and so get their exact time.
+     */
+    public static void trustAppenders() {
+        areAppendersQueued = true;
+    }
+
+    /** Waits up to a second until the lines so far are written. */
+    public static void flush() {
+        QUEUE.flush();
+    }
+
+    private static boolean defers() {
+        return !areAppendersQueued && isThreadUrgent();
+    }
+}
