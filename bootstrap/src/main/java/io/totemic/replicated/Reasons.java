@@ -135,6 +135,12 @@ final class Reasons {
                             : ". " + has(shortage.absent()).replaceFirst("n", "N")
                                     + " no replica here; if that is for good, change the nodelist");
         }
+        if (shortage.hasTooFewCopies()) {
+            return "too few replicas are here, so one crash could lose a command"
+                    + (shortage.absent().isEmpty() ? "" : ": " + has(shortage.absent()) + " none")
+                    + "; open it on more nodes, or accept that risk with totemic data recover or Replicas.begin(\""
+                    + group + "\")";
+        }
         if (shortage.isLost() && shortage.isDurable()) {
             return (shortage.forgotten().isEmpty()
                             ? "nodes were removed"

@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * A replica of a {@link StateMachine}. Spawn one on each node, with the same group name.
  *
- * <p>Guarantees, as long as at least one of the replicas that have the state is up at any time:
+ * <p>Guarantees, as long as no more than a minority of the replicas is without the state at a time:
  *
  * <ul>
  *   <li>Commands are executed in the same order at all replicas, and each at most once. A command that was answered
@@ -42,6 +42,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *   <li>Only one side of a partition executes commands, and only with quorum. The other side takes over its state when
  *       the partition heals.
  *   <li>A replica that starts or returns receives the state. The others continue meanwhile if a majority has it.
+ *       No command is executed while fewer than that are present.
  * </ul>
  *
  * <p>By default the state is kept in memory only. It survives the crash of any minority, and a restart of all nodes one

@@ -228,6 +228,18 @@ final class Agreement {
         };
     }
 
+    /**
+     * Whether a command would be confirmed although one crash could lose it. Witnesses show that a state in memory is
+     * the most recent one, but they keep no copy of it.
+     */
+    boolean hasTooFewCopies() {
+        if (isDurable() || isAskedToBegin || newLife == NewLife.WHEN_QUORATE) {
+            return false;
+        }
+        final ReplicaSet next = nextSet().completed();
+        return next.hasNodes() ? !next.isMajority(reports.present()) : !majorities.isMajority(report -> true);
+    }
+
     /** Whether the state that they have may not be the most recent of all. */
     boolean isNewLife() {
         final boolean isWitnessed = reports.any(Report::isWitnessed) && majorities.allowsWitnesses();
@@ -336,7 +348,8 @@ final class Agreement {
                 isLost(),
                 isDurable(),
                 missingDisks(),
-                roster.nodes().minus(reports.present()));
+                roster.nodes().minus(reports.present()),
+                isEnough() && hasTooFewCopies());
     }
 
     Version chosen() {

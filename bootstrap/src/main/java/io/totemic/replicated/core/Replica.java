@@ -93,7 +93,7 @@ public final class Replica {
 
     /** Why the members do not continue; null unless {@link Standing#FORGOTTEN}. */
     public Shortage shortage() {
-        return rounds.phase() == Rounds.Phase.NOT_ENOUGH ? rounds.agreement().shortage() : null;
+        return rounds.isShort() ? rounds.agreement().shortage() : null;
     }
 
     /** The nodes of the ring that have yet to open a state which no member has ever had; otherwise empty. */
@@ -227,7 +227,7 @@ public final class Replica {
     private void onRequest(final Entry entry, final Effects<ReplicaEffect> out) {
         if (ring.configuration() != null && !ring.isTransitional() && rounds.phase() == Rounds.Phase.IDLE) {
             out.add(entry.refused(ring.notQuorate()));
-        } else if (rounds.phase() == Rounds.Phase.NOT_ENOUGH) {
+        } else if (rounds.isShort()) {
             out.add(entry.refused(ReplicaEffect.Refusal.FORGOTTEN));
         } else if (!outbox.offer(entry)) {
             out.add(entry.refused(ReplicaEffect.Refusal.NO_CAPACITY));
@@ -262,7 +262,7 @@ public final class Replica {
         }
         if (rounds.phase() == Rounds.Phase.IDLE) {
             outbox.refuseWaiting(ring.notQuorate(), out);
-        } else if (rounds.phase() == Rounds.Phase.NOT_ENOUGH) {
+        } else if (rounds.isShort()) {
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
         }
     }

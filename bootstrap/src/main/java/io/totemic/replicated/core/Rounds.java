@@ -49,6 +49,10 @@ final class Rounds {
     private Position decidedAt;
     private boolean hasChosenState;
     private boolean hasAskedAgain;
+
+    /** Whether the chosen state is only passed on, because too few members would have the next command. */
+    private boolean hasTooFewCopies;
+
     private int mostNodes;
     private long storedLife;
     private long changes;
@@ -90,6 +94,11 @@ final class Rounds {
         return agreement;
     }
 
+    /** Whether all have reported, and commands are refused until more replicas come. */
+    boolean isShort() {
+        return phase == Phase.NOT_ENOUGH || hasTooFewCopies;
+    }
+
     ReplicaSet replicaSet() {
         return custody.set();
     }
@@ -116,7 +125,7 @@ final class Rounds {
     }
 
     boolean askToBegin() {
-        if (phase != Phase.NOT_ENOUGH || !canWitness() || agreement.missingDisks() > 0) {
+        if (!isShort() || !canWitness() || agreement.missingDisks() > 0) {
             return false;
         }
         outbox.add(new ReplicaMessage.Begin(agreement.round()));
@@ -194,6 +203,7 @@ final class Rounds {
         catchUp.endTransfer(out);
         hasChosenState = false;
         hasAskedAgain = false;
+        hasTooFewCopies = false;
     }
 
     private void giveUpHeld(final Effects<ReplicaEffect> out) {
@@ -378,6 +388,8 @@ final class Rounds {
         if (phase == Phase.NOT_ENOUGH && canWitness() && isCurrent(begin.round())) {
             agreement.onAskedToBegin();
             decide(position, out);
+        } else if (isCurrent(begin.round())) {
+            hasTooFewCopies = false;
         }
     }
 
@@ -398,6 +410,10 @@ final class Rounds {
         if (isOrdered()) {
             // Earlier requests of their senders may have been lost with the last round.
             outbox.putBack(held.drainKeeping(self));
+        }
+        hasTooFewCopies = agreement.hasTooFewCopies();
+        if (hasTooFewCopies) {
+            outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
         }
         if (agreement.isNewLife()) {
             out.add(new ReplicaEffect.BeginLife(agreement.shortage()));
@@ -503,7 +519,7 @@ final class Rounds {
         if (ring.isTransitional() || phase == Phase.IDLE) {
             return phase == Phase.IDLE ? Standing.SUSPENDED : Standing.BETWEEN_RINGS;
         }
-        if (phase == Phase.NOT_ENOUGH) {
+        if (isShort()) {
             return Standing.FORGOTTEN;
         }
         final boolean isLifeStored = storedLife == version.life() || settings.newLife() == NewLife.WHEN_QUORATE;

@@ -16,6 +16,7 @@ import io.totemic.protocol.NodeSet;
  * @param isDurable whether the state is durable; then nodes whose file is damaged are among the forgotten
  * @param missingDisks how many more durable replicas are needed before anything can be confirmed
  * @param absent nodes of the roster without a member; empty if the round has no roster
+ * @param hasTooFewCopies whether they have the most recent state, but are no majority of the replicas
  */
 public record Shortage(
         Round round,
@@ -24,4 +25,5 @@ public record Shortage(
         boolean isLost,
         boolean isDurable,
         int missingDisks,
-        NodeSet absent) {}
+        NodeSet absent,
+        boolean hasTooFewCopies) {}

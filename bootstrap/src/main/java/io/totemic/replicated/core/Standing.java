@@ -10,7 +10,7 @@ public enum Standing {
     SERVING,
     /** There is quorum, but the members have not agreed yet, or the state has not arrived at this replica yet. */
     CATCHING_UP,
-    /** There is quorum, but the replicas that are present may not have the most recent state. */
+    /** There is quorum, but the replicas that are present may not have the most recent state, or are too few. */
     FORGOTTEN,
     /** The ring has ended, and the next one has not begun. */
     BETWEEN_RINGS,
