@@ -15,6 +15,7 @@ import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.journal.ProbePair;
 import io.totemic.log.NodeLoggers;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -61,10 +62,13 @@ record NodeLaunch(
         final ClusterConfig config = totemic.cluster();
         final NodeId self = totemic.self();
         TotemSettingsLog.log(config.totem());
+        JvmFlags.adviseOnCounters();
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(
-                StateDirectory.of(config, self), config.protection().key(), blocking);
+                StateDirectory.of(config, self),
+                config.protection().key(),
+                WriteExecutors.of(blocking, terminated::isDone));
         final NodeSettings settings = protect(
                 NodeSettings.of(config, self, linkSettings.maxFrameBytes(), linkSettings.windowBytes())
                         .with(totemic.groups()),

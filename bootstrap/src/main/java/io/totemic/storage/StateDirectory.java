@@ -6,7 +6,9 @@ package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.StateFiles;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +39,7 @@ public final class StateDirectory implements AutoCloseable {
     private final StateLock lock;
     private final List<Path> strays = new ArrayList<>();
     private final StoredState stored;
+    private volatile boolean isClosed;
 
     private StateDirectory(
             final NodeFolder own, final StateLock lock, final ClusterConfig config, final Executor blocking)
@@ -55,8 +58,10 @@ public final class StateDirectory implements AutoCloseable {
                 config,
                 own.node(),
                 !own.stateFiles().isEmpty(),
-                blocking,
+                WriteExecutors.of(blocking, () -> isClosed),
                 StateDirectory::timeOfDayMs);
+        new FileRingIdStore(StateFiles.in(own.directory()), own.node(), blocking, StateDirectory::timeOfDayMs)
+                .requireWritable();
     }
 
     /** The ring sequence at which a new node would start now. */
@@ -146,6 +151,7 @@ public final class StateDirectory implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         lock.close();
     }
 

@@ -10,8 +10,11 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.FileRingIdStore;
+import io.totemic.membership.RepeatedWrite;
 import io.totemic.membership.RingIdStore;
+import io.totemic.membership.StateFileException;
 import io.totemic.membership.StateFiles;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -30,7 +33,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -65,7 +67,7 @@ public record StoredState(
             final ClusterConfig config,
             final NodeId self,
             final boolean hasDurableState,
-            final Executor blocking,
+            final WriteExecutors executors,
             final LongSupplier timeOfDayMs) {
         final RosterFile roster = new RosterFile(files, self);
         final LivesFile livesFile = new LivesFile(files, self);
@@ -84,17 +86,17 @@ public record StoredState(
         } catch (final IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
-        final FileLifeStore lives = new FileLifeStore(livesFile, blocking);
+        final FileLifeStore lives = new FileLifeStore(livesFile, executors.now());
         return new StoredState(
-                notBelow(new FileRingIdStore(files, self, blocking, timeOfDayMs), lives.all(), timeOfDayMs),
-                new FileExpectedVotesStore(files, blocking),
+                notBelow(new FileRingIdStore(files, self, executors.now(), timeOfDayMs), lives.all(), timeOfDayMs),
+                new FileExpectedVotesStore(files, executors),
                 new FileRosterStore(
                         roster,
                         config.totem().clusterName(),
-                        blocking,
+                        executors,
                         () -> hasDurableState || !lives.all().isEmpty()),
                 lives,
-                new FilePromiseStore(FilePromiseStore.fileOf(files, self), blocking));
+                new FilePromiseStore(FilePromiseStore.fileOf(files, self), executors));
     }
 
     /** Why this roster is not that of the configured cluster; empty if only the other nodes can tell. */
@@ -147,22 +149,22 @@ public record StoredState(
     }
 
     /** Each file is replaced in one step by one that all builds read, so this may be interrupted anywhere. */
-    private static void migrate(final RosterFile roster, final LivesFile lives) throws IOException {
+    private static void migrate(final RosterFile roster, final LivesFile lives) {
         final RosterFile.Found found = roster.read();
         final FileCondition ofMarker = roster.marker().condition();
         for (final CheckedFile file : checkedFiles(roster.files(), roster.node())) {
             if (file.condition() == FileCondition.DAMAGED) {
                 MAIN.error("{} is damaged, and ignored", file);
             }
-            file.migrate();
+            write(file.toString(), file::migrate);
         }
         if (found.record().isPresent()
                 && (found.condition() == FileCondition.UNCHECKED || ofMarker != FileCondition.INTACT)) {
-            roster.write(found.record().get(), found.clusterName());
+            write(roster.toString(), () -> roster.write(found.record().get(), found.clusterName()));
         }
         final LivesFile.Found lived = lives.read();
         if (lived.condition() == FileCondition.UNCHECKED) {
-            lives.write(lived.lives());
+            write(lives.toString(), () -> lives.write(lived.lives()));
         }
         final Optional<ClusterId> cluster = lived.lives().values().stream()
                 .max(Comparator.comparingLong(LifeStore.Life::ringSeq))
@@ -170,7 +172,15 @@ public record StoredState(
                 .filter(ClusterId::isKnown);
         if (found.record().isEmpty() && ofMarker != FileCondition.INTACT && cluster.isPresent()) {
             // The node has served in a cluster, so it has lost its roster, and is not new.
-            roster.mark(cluster.get(), 0);
+            write(roster.marker().toString(), () -> roster.mark(cluster.get(), 0));
+        }
+    }
+
+    private static void write(final String path, final RepeatedWrite.Write write) {
+        try {
+            write.run();
+        } catch (final IOException e) {
+            throw new StateFileException(path, e);
         }
     }
 

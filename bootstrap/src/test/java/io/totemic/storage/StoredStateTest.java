@@ -11,6 +11,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.StateFiles;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.RosterFile;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The folders {@code state-COMMIT} were written by nodes of these builds. Never write them again. */
 final class StoredStateTest {
+    private static final WriteExecutors AT_ONCE = new WriteExecutors(Runnable::run, never -> {});
     private static final NodeId SELF = NodeId.of(1);
     private static final RosterRecord RECORD = new RosterRecord(
             5,
@@ -88,7 +90,7 @@ final class StoredStateTest {
     }
 
     private StoredState open(final StateFiles files) {
-        return StoredState.open(files, config("shop", 1), SELF, false, Runnable::run, () -> 0);
+        return StoredState.open(files, config("shop", 1), SELF, false, AT_ONCE, () -> 0);
     }
 
     private StateFiles copyOf(final String commit) throws IOException {
@@ -129,7 +131,7 @@ final class StoredStateTest {
         final Map<String, LifeStore.Life> lives =
                 new LivesFile(files, SELF).read().lives();
         assertThatThrownBy(() -> open(new DyingFiles(files, new AtomicInteger(writes))))
-                .hasMessage("killed");
+                .hasRootCauseMessage("killed");
 
         final StoredState stored = open(files);
 
@@ -180,9 +182,9 @@ final class StoredStateTest {
         final StateFiles files = StateFiles.in(directory);
         new RosterFile(files, SELF).write(RECORD, "trial");
 
-        assertThatThrownBy(() -> StoredState.open(files, config("shop", 3), SELF, true, Runnable::run, () -> 0))
+        assertThatThrownBy(() -> StoredState.open(files, config("shop", 3), SELF, true, AT_ONCE, () -> 0))
                 .hasMessageContainingAll("'trial'", "totemic state adopt " + directory, "totemic state set-aside");
-        final RosterStore rosters = StoredState.open(files, config("shop", 3), SELF, false, Runnable::run, () -> 0)
+        final RosterStore rosters = StoredState.open(files, config("shop", 3), SELF, false, AT_ONCE, () -> 0)
                 .rosters();
 
         assertThat(rosters.load()).isEmpty();

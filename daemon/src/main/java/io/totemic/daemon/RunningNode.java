@@ -13,6 +13,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
+import io.totemic.membership.StateFileException;
 import io.totemic.node.InstrumentedStart;
 import io.totemic.protocol.NodeId;
 import io.totemic.storage.StateDirectory;
@@ -209,13 +210,17 @@ public final class RunningNode {
     /**
      * Waits until the node has terminated.
      *
-     * @throws StartFailure with status 15 if the node or anything else in its actor system has failed
+     * @throws StartFailure with status 15 if the node or anything else in its actor system has failed, or 16 if a
+     *     file of the state directory was the cause
      * @throws InterruptedException if the waiting thread is interrupted
      */
     public void awaitEnd() throws StartFailure, InterruptedException {
         try {
             totemic.whenTerminated().toCompletableFuture().get();
         } catch (final ExecutionException failed) {
+            if (failed.getCause() instanceof StateFileException) {
+                throw StartFailure.of(failed);
+            }
             throw new StartFailure(
                     ExitStatus.FATAL, "FATAL: the node has failed and left the ring: " + failed.getCause());
         }

@@ -12,17 +12,25 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Files of mode 0600 in the file system. New content is written to a second file, which is synced and renamed. */
+/**
+ * Files of mode 0600 in the file system. New content is written to a second file, which is synced and renamed. If there
+ * is no space for that, a short file that keeps its length is overwritten in place.
+ */
 record DurableFiles(Path directory) implements StateFiles {
     /** Far more than any of these files has. What is longer is cut off, and so counts as damaged. */
     private static final int LENGTH_MAX_BYTES = 16 * 1024 * 1024;
+
+    /** A disk writes a sector completely or not at all. */
+    private static final int SECTOR_BYTES = 512;
 
     @Override
     public Optional<byte[]> read(final String name) {
@@ -40,10 +48,32 @@ record DurableFiles(Path directory) implements StateFiles {
 
     @Override
     public void write(final String name, final byte[] content) throws IOException {
-        final String next = name + ".next";
+        final Path next = directory.resolve(name + ".next");
+        try {
+            writeTo(next, content, StandardOpenOption.CREATE);
+            Files.move(next, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        } catch (final IOException withoutSpace) {
+            if (Files.isRegularFile(next, LinkOption.NOFOLLOW_LINKS)) {
+                Files.deleteIfExists(next);
+            }
+            if (!fitsInPlace(directory.resolve(name), content)) {
+                throw withoutSpace;
+            }
+            writeTo(directory.resolve(name), content, StandardOpenOption.WRITE);
+        }
+        syncDirectory();
+    }
+
+    private static boolean fitsInPlace(final Path file, final byte[] content) throws IOException {
+        return content.length <= SECTOR_BYTES
+                && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && Files.size(file) == content.length;
+    }
+
+    private static void writeTo(final Path file, final byte[] content, final OpenOption mode) throws IOException {
         try (FileChannel channel = FileChannel.open(
-                directory.resolve(next),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+                file,
+                Set.copyOf(List.of(mode, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
             final ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
@@ -52,18 +82,17 @@ record DurableFiles(Path directory) implements StateFiles {
             channel.truncate(content.length);
             channel.force(true);
         }
-        move(next, name);
     }
 
     @Override
     public void rename(final String name, final String newName) throws IOException {
         if (Files.exists(directory.resolve(name))) {
-            move(name, newName);
+            Files.move(directory.resolve(name), directory.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
+            syncDirectory();
         }
     }
 
-    private void move(final String name, final String newName) throws IOException {
-        Files.move(directory.resolve(name), directory.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
+    private void syncDirectory() throws IOException {
         try (FileChannel parent = FileChannel.open(directory, StandardOpenOption.READ)) {
             parent.force(true);
         }

@@ -11,6 +11,8 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -24,11 +26,17 @@ import java.util.function.LongSupplier;
  */
 public final class FileRingIdStore implements RingIdStore {
 
+    private static final int WAITING_MAX = 1024;
+
     private final CheckedFile file;
     private final Executor blocking;
     private final LongSupplier timeOfDayMs;
-    private boolean isWritten;
-    private long written;
+
+    // Guarded by this, which is never held during a write.
+    private final List<Consumer<Throwable>> waiting = new ArrayList<>();
+    private boolean hasYoungest;
+    private long youngest;
+    private boolean isWriting;
 
     /**
      * Creates a store in {@code directory}, which is created if it does not exist.
@@ -66,27 +74,76 @@ public final class FileRingIdStore implements RingIdStore {
         return file.read().map(ByteBuffer::getLong).orElseGet(timeOfDayMs::getAsLong);
     }
 
-    @Override
-    public void persist(final long seq, final Consumer<Throwable> onDone) {
-        blocking.execute(() -> {
-            Throwable failure = null;
-            try {
-                write(seq);
-            } catch (final IOException | RuntimeException | Error e) {
-                // The caller waits for the result, whatever the failure is.
-                failure = e;
-            }
-            onDone.accept(failure);
-        });
+    /**
+     * Writes the file again, so that a node that could never join a ring does not start. Blocks.
+     *
+     * @throws StateFileException if it cannot be written
+     */
+    public void requireWritable() {
+        write(load());
     }
 
-    /** Writes may be executed out of order. A late one must not replace a younger sequence on disk. */
-    private synchronized void write(final long seq) throws IOException {
-        if (isWritten && !RingId.isYounger(seq, written)) {
-            return;
+    /**
+     * {@inheritDoc}
+     *
+     * <p>The failure of a write is a {@link StateFileException}. At most one write is under way, and the next one
+     * serves all calls that have come meanwhile, so a hung disk takes only one thread.
+     */
+    @Override
+    public void persist(final long seq, final Consumer<Throwable> onDone) {
+        final Consumer<Throwable> givenUp;
+        final boolean wasWriting;
+        synchronized (this) {
+            youngest = hasYoungest ? RingId.youngerSeq(youngest, seq) : seq;
+            hasYoungest = true;
+            givenUp = waiting.size() == WAITING_MAX ? waiting.remove(0) : null;
+            waiting.add(onDone);
+            wasWriting = isWriting;
+            isWriting = true;
         }
-        file.write(content -> content.putLong(seq));
-        written = seq;
-        isWritten = true;
+        if (givenUp != null) {
+            givenUp.accept(new StateFileException(file.toString(), new IOException("the disk does not answer")));
+        }
+        if (!wasWriting) {
+            blocking.execute(this::writeYoungest);
+        }
+    }
+
+    private void writeYoungest() {
+        final long seq;
+        final List<Consumer<Throwable>> served;
+        synchronized (this) {
+            seq = youngest;
+            served = List.copyOf(waiting);
+            waiting.clear();
+        }
+        final Throwable failure = failureOfWrite(seq);
+        final boolean hasNext;
+        synchronized (this) {
+            hasNext = !waiting.isEmpty();
+            isWriting = hasNext;
+        }
+        served.forEach(onDone -> onDone.accept(failure));
+        if (hasNext) {
+            blocking.execute(this::writeYoungest);
+        }
+    }
+
+    private Throwable failureOfWrite(final long seq) {
+        try {
+            write(seq);
+            return null;
+        } catch (final RuntimeException | Error e) {
+            // The caller waits for the result, whatever the failure is.
+            return e;
+        }
+    }
+
+    private void write(final long seq) {
+        try {
+            file.write(content -> content.putLong(seq));
+        } catch (final IOException e) {
+            throw new StateFileException(file.toString(), e);
+        }
     }
 }

@@ -22,19 +22,21 @@ final class FileRingIdStoreTest {
     @TempDir
     private Path directory;
 
-    /** A write that is overtaken by a younger one must not cause a ring id to be reused after a restart. */
+    /** The write of an older sequence must not cause a ring id to be reused after a restart. */
     @Test
-    void shouldKeepTheYoungerSequenceWhenWritesOvertakeEachOther() {
+    void shouldKeepTheYoungestSequenceWithOneWriteAtATime() {
         final List<Runnable> writes = new ArrayList<>();
         final FileRingIdStore store = new FileRingIdStore(directory, NODE, writes::add, () -> 0);
         final List<Throwable> failures = new ArrayList<>();
         store.persist(5, failures::add);
         store.persist(9, failures::add);
 
-        writes.get(1).run();
+        assertThat(writes).as("a hung disk takes one thread").hasSize(1);
         writes.get(0).run();
+        store.persist(7, failures::add);
+        writes.get(1).run();
 
-        assertThat(failures).containsExactly(null, null);
+        assertThat(failures).containsExactly(null, null, null);
         assertThat(new FileRingIdStore(directory, NODE, Runnable::run, () -> 0).load())
                 .isEqualTo(9);
     }
@@ -62,5 +64,24 @@ final class FileRingIdStoreTest {
             store.persist(limit + 2, failure -> assertThat(failure).isNull());
             assertThat(store.load()).isEqualTo(limit + 2);
         }
+    }
+
+    /** A directory in the place of the second file refuses it, as a full disk does. */
+    @Test
+    void shouldOverwriteItsFileIfNoOtherCanBeCreated() throws IOException {
+        final FileRingIdStore store = new FileRingIdStore(directory, NODE, Runnable::run, () -> 0);
+        store.requireWritable();
+        Files.createDirectory(directory.resolve("ringid_1.next"));
+        final List<Throwable> failures = new ArrayList<>();
+
+        store.persist(9, failures::add);
+        assertThat(store.load()).isEqualTo(9);
+
+        Files.delete(directory.resolve("ringid_1"));
+        store.persist(13, failures::add);
+        assertThat(failures.get(0)).isNull();
+        assertThat(failures.get(1))
+                .isInstanceOf(StateFileException.class)
+                .hasMessageContainingAll(directory.resolve("ringid_1") + " cannot be written", "Free some space");
     }
 }

@@ -29,7 +29,7 @@ public interface ExpectedVotesStore {
      */
     int load();
 
-    /** Stores {@code votes} asynchronously. A failure is only logged; the stored value is then too low. */
+    /** Stores {@code votes} asynchronously. A write that fails is repeated; until then the value is too low. */
     void store(int votes);
 
     /** Whether a value was stored, and is lost. Called once, before the node starts. */

@@ -7,10 +7,10 @@ package io.totemic.quorum;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileCondition;
+import io.totemic.membership.RepeatedWrite;
 import io.totemic.membership.StateFiles;
-import java.io.IOException;
+import io.totemic.membership.WriteExecutors;
 import java.nio.ByteBuffer;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 
 /**
@@ -22,17 +22,12 @@ public final class FileExpectedVotesStore implements ExpectedVotesStore {
     private static final Logger VOTEQ = NodeLoggers.get("totemic.VOTEQ");
 
     private final CheckedFile file;
-    private final Executor blocking;
-    private volatile int latest;
+    private final RepeatedWrite writes;
 
-    /**
-     * Creates a store among these files.
-     *
-     * @param blocking executes the writes
-     */
-    public FileExpectedVotesStore(final StateFiles files, final Executor blocking) {
+    /** Creates a store among these files. */
+    public FileExpectedVotesStore(final StateFiles files, final WriteExecutors executors) {
         file = fileOf(files);
-        this.blocking = blocking;
+        writes = new RepeatedWrite(file.toString(), executors, VOTEQ);
     }
 
     /** The file of the expected votes. */
@@ -52,17 +47,6 @@ public final class FileExpectedVotesStore implements ExpectedVotesStore {
 
     @Override
     public void store(final int votes) {
-        latest = votes;
-        blocking.execute(this::writeLatest);
-    }
-
-    /** Writes may run out of order, so each writes the latest number. */
-    private synchronized void writeLatest() {
-        final int votes = latest;
-        try {
-            file.write(content -> content.putInt(votes));
-        } catch (final IOException e) {
-            VOTEQ.error("expected votes {} cannot be stored in {}: {}", votes, file, e.getMessage());
-        }
+        writes.submit(() -> file.write(content -> content.putInt(votes)));
     }
 }

@@ -6,14 +6,14 @@ package io.totemic.quorum;
 
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileCondition;
+import io.totemic.membership.RepeatedWrite;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
@@ -23,27 +23,25 @@ public final class FileRosterStore implements RosterStore {
 
     private final RosterFile file;
     private final String clusterName;
-    private final Executor blocking;
+    private final RepeatedWrite writes;
     private final BooleanSupplier hasReplicatedData;
     private final RosterFile.Found found;
     private final Optional<LostRoster> lost;
-    private volatile RosterRecord last;
-    private Identity written;
+    private volatile Identity written;
 
     /**
      * Reads the file.
      *
      * @param clusterName the name in this node's configuration
-     * @param blocking executes the writes
      */
     public FileRosterStore(
             final RosterFile file,
             final String clusterName,
-            final Executor blocking,
+            final WriteExecutors executors,
             final BooleanSupplier hasReplicatedData) {
         this.file = file;
         this.clusterName = clusterName;
-        this.blocking = blocking;
+        writes = new RepeatedWrite(file.toString(), executors, VOTEQ);
         this.hasReplicatedData = hasReplicatedData;
         found = file.read();
         lost = found.condition() == FileCondition.DAMAGED
@@ -57,7 +55,7 @@ public final class FileRosterStore implements RosterStore {
     }
 
     @Override
-    public synchronized Optional<RosterRecord> load() {
+    public Optional<RosterRecord> load() {
         if (lost.isPresent()) {
             VOTEQ.error(
                     "{} {}, and ignored: this node does not know which nodes the cluster has agreed on",
@@ -87,32 +85,25 @@ public final class FileRosterStore implements RosterStore {
 
     @Override
     public void store(final RosterRecord record, final Runnable onStored) {
-        last = record;
-        blocking.execute(() -> write(record, onStored));
+        writes.submit(() -> {
+            write(record);
+            onStored.run();
+        });
     }
 
-    /** Writes may be executed out of order. A late one must not replace a later record. */
-    private synchronized void write(final RosterRecord record, final Runnable onStored) {
-        if (!record.equals(last)) {
-            return;
-        }
+    private void write(final RosterRecord record) throws IOException {
         final Identity identity = record.identity();
-        try {
-            if (written.isSettled() && !written.cluster().equals(identity.cluster())) {
-                keepForeign(identity.cluster());
-            } else if (written.isRenamed() && !identity.isRenamed()) {
-                VOTEQ.warn(
-                        "Cluster {} was renamed from '{}' to '{}'",
-                        identity.cluster(),
-                        found.clusterName(),
-                        clusterName);
-            }
-            file.write(record, identity.isRenamed() ? found.clusterName() : clusterName);
-            written = identity;
-            onStored.run();
-        } catch (final IOException | UncheckedIOException e) {
-            VOTEQ.error("the nodes of the cluster cannot be stored in {}: {}", file, e.getMessage());
+        if (written.isSettled() && !written.cluster().equals(identity.cluster())) {
+            keepForeign(identity.cluster());
+            // If the rest fails and is repeated, the file may no longer be the foreign one.
+            written = Identity.NONE;
         }
+        file.write(record, identity.isRenamed() ? found.clusterName() : clusterName);
+        if (written.isRenamed() && !identity.isRenamed()) {
+            VOTEQ.warn(
+                    "Cluster {} was renamed from '{}' to '{}'", identity.cluster(), found.clusterName(), clusterName);
+        }
+        written = identity;
     }
 
     private void keepForeign(final ClusterId cluster) throws IOException {

@@ -28,8 +28,8 @@ public interface RosterStore {
     Optional<RosterRecord> load();
 
     /**
-     * Stores {@code record} asynchronously. {@code onStored} is run, by any thread, when it is on disk; not if it
-     * cannot be written, or has been replaced meanwhile.
+     * Stores {@code record} asynchronously. {@code onStored} is run, by any thread, when it is on disk. A write
+     * that fails is repeated. A record that a later one replaces meanwhile may never be written.
      */
     void store(RosterRecord record, Runnable onStored);
 

@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.StateFiles;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.storage.StoredState;
@@ -117,7 +118,9 @@ public final class SimulatedHost {
                     config,
                     node,
                     hasDurableState,
-                    blocking,
+                    new WriteExecutors(
+                            blocking,
+                            write -> scheduling.schedule(WriteExecutors.PAUSE_NS, () -> blocking.execute(write))),
                     () -> firstDayMs + scheduling.nowNs() / NS_PER_MS_OF_DAY));
         } catch (final UncheckedIOException refused) {
             refusal = refused.getMessage();

@@ -15,7 +15,6 @@ import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The callers only put references into a bounded queue, without a lock. A separate thread converts them to lines and
  * writes them to a {@link RecorderFile}: events at once, frames every 50 ms. If it cannot write, the node continues
- * without a recorder.
+ * and lines are lost.
  */
 public final class FlightRecorder implements NodeProbe, AutoCloseable {
 
@@ -55,6 +54,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     private static final long RING_INTERVAL_LINES = 500;
 
     private static final long SYNC_INTERVAL_MS = 1_000;
+    private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long CLOSE_LIMIT_MS = 2_000;
 
     /** Something that happened; recorded in the order of the queue. */
@@ -85,10 +85,14 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     private volatile boolean hasEnded;
     private volatile boolean isSyncDue;
 
+    /** Used only by the thread that syncs. */
+    private boolean isSyncFailing;
+
     /** Used only by the ring loop. */
     private long tokenRecordedNs = -TOKEN_INTERVAL_NS;
 
     // Used only by the thread of the recorder.
+    private boolean hasNewEvents;
     private long lastNs;
     private Frame first;
     private int more;
@@ -186,19 +190,37 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     }
 
     private void run(final Path directory, final NodeId node, final String clusterName) {
-        try {
-            Files.createDirectories(directory);
-            KeptLives.makeSpace(directory, RecorderFile.PREFIX + node + "_");
-            try (RecorderFile file = RecorderFile.create(directory, node, began, clusterName)) {
-                thread("totemic-recorder-sync", () -> sync(file)).start();
-                write(file);
-            }
-        } catch (final IOException | RuntimeException | InternalError failure) {
-            // An InternalError means that the mapped file was truncated.
+        try (RecorderFile file = awaitFile(directory, node, clusterName)) {
+            thread("totemic-recorder-sync", () -> sync(file)).start();
+            write(file);
+        } catch (final IOException | RuntimeException failure) {
             MAIN.warn("The flight recorder in {} has stopped: {}", directory, failure.toString());
         } finally {
             hasEnded = true;
             queue.clear();
+        }
+    }
+
+    /** Tries to create the file until that works or the recorder is closed. */
+    private RecorderFile awaitFile(final Path directory, final NodeId node, final String clusterName)
+            throws IOException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                Files.createDirectories(directory);
+                KeptLives.makeSpace(directory, RecorderFile.PREFIX + node + "_");
+                return RecorderFile.create(directory, node, began, clusterName);
+            } catch (final IOException failure) {
+                if (isFirst) {
+                    MAIN.warn("The flight recorder waits until it can write in {}: {}", directory, failure.toString());
+                }
+                final long retryNs = nowNs() + RETRY_INTERVAL_NS;
+                while (!isClosing && nowNs() < retryNs) {
+                    LockSupport.parkNanos(retryNs - nowNs());
+                }
+                if (isClosing) {
+                    throw failure;
+                }
+            }
         }
     }
 
@@ -208,18 +230,23 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
             // What was added before close() is still written.
             isLast = isClosing;
             final boolean isIncomplete = lost.getAndSet(false);
-            for (Happened next = queue.poll(); next != null; next = queue.poll()) {
-                write(file, next);
-            }
+            // A limited number, so that events reach the file even while frames never stop.
+            final int drained = queue.drain(next -> write(file, next), QUEUED_MAX);
             endRun(file);
             if (isIncomplete) {
                 append(file, nowNs(), false, atNs -> TraceLines.missing(atNs, true));
             }
-            if (!isLast) {
+            file.flush();
+            if (hasNewEvents) {
+                hasNewEvents = false;
+                isSyncDue = true;
+            }
+            if (!isLast && drained < QUEUED_MAX) {
                 LockSupport.parkNanos(INTERVAL_NS);
             }
         }
         append(file, nowNs(), false, TraceLines::end);
+        file.flush();
     }
 
     private void write(final RecorderFile file, final Happened next) {
@@ -260,7 +287,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
             final RecorderFile file, final long atNs, final boolean isFrequent, final LongFunction<String> line) {
         lastNs = Math.max(atNs, lastNs + 1);
         file.append(isFrequent, line.apply(lastNs));
-        isSyncDue |= !isFrequent;
+        hasNewEvents |= !isFrequent;
     }
 
     /** Brings events to the disk, so that they survive the end of the host. A slow disk delays only this thread. */
@@ -269,14 +296,25 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
             while (!hasEnded) {
                 if (isSyncDue) {
                     isSyncDue = false;
-                    file.sync();
+                    syncOnce(file);
                 }
                 Thread.sleep(SYNC_INTERVAL_MS);
             }
-        } catch (final UncheckedIOException | InternalError failure) {
-            MAIN.warn("The flight recorder cannot write to the disk: {}", failure.toString());
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void syncOnce(final RecorderFile file) {
+        try {
+            file.sync();
+            isSyncFailing = false;
+        } catch (final IOException failure) {
+            if (!isSyncFailing && !isClosing) {
+                MAIN.warn("The flight recorder cannot write to the disk: {}", failure.toString());
+            }
+            isSyncFailing = true;
+            isSyncDue = true;
         }
     }
 

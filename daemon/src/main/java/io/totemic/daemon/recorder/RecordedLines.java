@@ -5,6 +5,7 @@
 package io.totemic.daemon.recorder;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,9 +41,22 @@ final class RecordedLines {
      */
     record Line(long number, long place, String text) {}
 
+    /** Takes the bytes of lines. */
+    @FunctionalInterface
+    interface Sink {
+        /** Stores all that remains of {@code bytes} at this position of the buffer. */
+        void put(int position, ByteBuffer bytes);
+    }
+
+    /** Null if lines are only written. */
     private final ByteBuffer buffer;
+
+    private final Sink sink;
+    private final int capacity;
     private final long salt;
     private final CRC32C checksum = new CRC32C();
+    private final ByteBuffer entry =
+            ByteBuffer.allocate(TEXT_OFFSET + LINE_MAX_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private int position;
     private long written;
 
@@ -55,6 +69,16 @@ final class RecordedLines {
     RecordedLines(final ByteBuffer buffer, final long salt) {
         this.buffer = buffer;
         this.salt = salt;
+        capacity = buffer.capacity();
+        sink = (at, bytes) -> buffer.put(at, bytes, bytes.position(), bytes.remaining());
+    }
+
+    /** Only writes, to a buffer of this capacity that is behind {@code sink}. */
+    RecordedLines(final Sink sink, final int capacity, final long salt) {
+        this.sink = sink;
+        this.capacity = capacity;
+        this.salt = salt;
+        buffer = null;
     }
 
     /** Appends a line with its place in the file. */
@@ -62,17 +86,17 @@ final class RecordedLines {
         final byte[] text = line.getBytes(StandardCharsets.UTF_8);
         final int length = Math.min(text.length, LINE_MAX_BYTES);
         final int whole = aligned(TEXT_OFFSET + length);
-        if (position + whole > buffer.capacity()) {
-            while (position < buffer.capacity()) {
-                buffer.put(position++, (byte) 0);
-            }
+        if (position + whole > capacity) {
+            sink.put(position, ByteBuffer.allocate(capacity - position));
             position = 0;
         }
-        buffer.put(position + TEXT_OFFSET, text, 0, length);
-        buffer.putLong(position + NUMBER_OFFSET, written);
-        buffer.putLong(position + PLACE_OFFSET, place);
-        buffer.putInt(position + CHECKSUM_OFFSET, checksumAt(position, length));
-        buffer.putInt(position, length);
+        entry.clear().putLong(whole - ALIGNMENT, 0);
+        entry.put(TEXT_OFFSET, text, 0, length);
+        entry.putLong(NUMBER_OFFSET, written);
+        entry.putLong(PLACE_OFFSET, place);
+        entry.putInt(CHECKSUM_OFFSET, checksumAt(entry, 0, length));
+        entry.putInt(0, length);
+        sink.put(position, entry.limit(whole));
         position += whole;
         written++;
     }
@@ -91,7 +115,7 @@ final class RecordedLines {
             final boolean isLine = length > 0
                     && length <= LINE_MAX_BYTES
                     && length <= buffer.capacity() - at - TEXT_OFFSET
-                    && buffer.getInt(at + CHECKSUM_OFFSET) == checksumAt(at, length);
+                    && buffer.getInt(at + CHECKSUM_OFFSET) == checksumAt(buffer, at, length);
             if (isLine) {
                 final byte[] text = new byte[length];
                 buffer.get(at + TEXT_OFFSET, text);
@@ -106,12 +130,12 @@ final class RecordedLines {
         return lines;
     }
 
-    private int checksumAt(final int at, final int length) {
+    private int checksumAt(final ByteBuffer bytes, final int at, final int length) {
         checksum.reset();
         for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
             checksum.update((int) (salt >>> shift));
         }
-        checksum.update(buffer.duplicate().position(at + NUMBER_OFFSET).limit(at + TEXT_OFFSET + length));
+        checksum.update(bytes.duplicate().position(at + NUMBER_OFFSET).limit(at + TEXT_OFFSET + length));
         return (int) checksum.getValue();
     }
 

@@ -8,8 +8,6 @@ import io.totemic.protocol.NodeId;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 
 /**
- * The file of one life of a node, which is mapped into memory: the kernel writes it even if the process is killed.
+ * The file of one life of a node. What has been flushed is kept even if the process is killed.
  *
  * <p>It begins with two lines of text: {@code totemic-recorder 1}, followed by the lengths in bytes of this header, of
  * the part for events and of the part for frames; and the header of a trace. Zeros fill the rest of the header. Both
@@ -40,19 +38,21 @@ final class RecorderFile implements AutoCloseable {
     private static final int FRAMES_BYTES = 4 * 1024 * 1024;
     private static final int ZEROS_BYTES = 64 * 1024;
 
+    /** The recorder leaves this much space to the files that the node needs. */
+    private static final int SPARED_BYTES = 1024 * 1024;
+
     private final FileChannel channel;
-    private final MappedByteBuffer mappedEvents;
+    private final FilePart eventsPart;
+    private final FilePart framesPart;
     private final RecordedLines events;
     private final RecordedLines frames;
 
-    private RecorderFile(final FileChannel channel, final int headerBytes, final long salt) throws IOException {
+    private RecorderFile(final FileChannel channel, final int headerBytes, final long salt) {
         this.channel = channel;
-        mappedEvents = channel.map(FileChannel.MapMode.READ_WRITE, headerBytes, EVENTS_BYTES);
-        events = new RecordedLines(mappedEvents.order(ByteOrder.LITTLE_ENDIAN), salt);
-        frames = new RecordedLines(
-                channel.map(FileChannel.MapMode.READ_WRITE, headerBytes + EVENTS_BYTES, FRAMES_BYTES)
-                        .order(ByteOrder.LITTLE_ENDIAN),
-                salt);
+        eventsPart = new FilePart(channel, headerBytes);
+        framesPart = new FilePart(channel, (long) headerBytes + EVENTS_BYTES);
+        events = new RecordedLines(eventsPart, EVENTS_BYTES, salt);
+        frames = new RecordedLines(framesPart, FRAMES_BYTES, salt);
     }
 
     /**
@@ -63,6 +63,9 @@ final class RecorderFile implements AutoCloseable {
     static RecorderFile create(final Path directory, final NodeId node, final Instant began, final String clusterName)
             throws IOException {
         Files.createDirectories(directory);
+        if (Files.getFileStore(directory).getUsableSpace() < EVENTS_BYTES + FRAMES_BYTES + SPARED_BYTES) {
+            throw new IOException("its file system is full");
+        }
         final long startedMs = began.toEpochMilli();
         final Path file = directory.resolve(PREFIX + node + "_" + startedMs);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -71,7 +74,7 @@ final class RecorderFile implements AutoCloseable {
             channel.lock();
             final byte[] header = header(node, began, clusterName, EVENTS_BYTES, FRAMES_BYTES);
             write(channel, header);
-            // Written and not only reserved: without space, access to a mapped file would fail much later.
+            // Written and not only reserved: the recorder is to work when the disk has become full.
             final byte[] zeros = new byte[ZEROS_BYTES];
             for (int done = 0; done < EVENTS_BYTES + FRAMES_BYTES; done += ZEROS_BYTES) {
                 write(channel, zeros);
@@ -122,9 +125,15 @@ final class RecorderFile implements AutoCloseable {
         return events.written();
     }
 
-    /** Returns when the events are on disk, so that they survive the end of the host. May block. */
-    void sync() {
-        mappedEvents.force();
+    /** Hands the lines so far to the kernel. May block. */
+    void flush() {
+        eventsPart.flush();
+        framesPart.flush();
+    }
+
+    /** Returns when the flushed lines are on disk, so that they survive the end of the host. Safe from any thread. */
+    void sync() throws IOException {
+        channel.force(false);
     }
 
     /** Releases the lock. The last lines stay in the page cache until the kernel writes them. */

@@ -33,6 +33,8 @@ final class ArchitectureRules {
 
     private static final Set<String> STATUSES = Set.of("StateName", "PeerStatus", "LinkFault", "CpgCounters");
     private static final List<String> SIMULATED = List.of("protocol", "config", "membership", "totem", "quorum", "cpg");
+    private static final List<String> URGENT = List.of(
+            "membership", "totem", "quorum", "cpg", "aeron", "node", "calls", "replicated", "map", "lock", "singleton");
     private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
     private static final List<String> IMPURE_TYPES = List.of(
             "java.lang.Thread",
@@ -187,6 +189,18 @@ final class ArchitectureRules {
                 || (owner.equals("java.lang.Math") && target.getName().equals("random"))
                 || (owner.equals("java.util.Collections") && target.getName().equals("shuffle"))
                 || (owner.equals("java.lang.System") && target.getName().equals("identityHashCode"));
+    }
+
+    /** What may run on the ring loop or on a replica's thread never waits for an appender. */
+    ArchRule urgentCodeQueuesItsLog() {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(URGENT.stream().map(this::packageOf).toArray(String[]::new))
+                .should()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("org.slf4j.LoggerFactory")
+                .because("loggers come from NodeLoggers there")
+                .allowEmptyShould(true);
     }
 
     /** Only its transport uses Aeron. */

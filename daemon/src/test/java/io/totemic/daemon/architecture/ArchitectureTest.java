@@ -93,6 +93,11 @@ final class ArchitectureTest {
     }
 
     @Test
+    void shouldLetNoAppenderStopTheRing() {
+        LAW.urgentCodeQueuesItsLog().check(HOUSE);
+    }
+
+    @Test
     void shouldKeepAeronInTheLink() {
         LAW.onlyTheLinkSeesAeron().check(HOUSE);
         assertBroken(BROKEN_LAW.onlyTheLinkSeesAeron(), "io.aeron.Aeron");

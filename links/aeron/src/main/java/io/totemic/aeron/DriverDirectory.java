@@ -62,7 +62,8 @@ final class DriverDirectory {
         final long free = freeBytes.applyAsLong(parent);
         if (free < settings.neededBytes()) {
             LOG.warn(
-                    "{} has {} bytes free, the link needs {}: its files go to {}, which is slower",
+                    "{} has {} bytes free, the link needs {}: its files go to {}, which is slower and stops the"
+                            + " node if that disk hangs",
                     parent,
                     free,
                     settings.neededBytes(),

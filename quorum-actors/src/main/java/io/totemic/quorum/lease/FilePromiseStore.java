@@ -6,19 +6,30 @@ package io.totemic.quorum.lease;
 
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
+import io.totemic.membership.RepeatedWrite;
 import io.totemic.membership.StateFiles;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.Pulse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 
 /** The file {@code promise_<node id>} in the state directory: a {@link CheckedFile} with a time in ns, u64. */
-public record FilePromiseStore(CheckedFile file, Executor blocking) implements PromiseStore {
+public final class FilePromiseStore implements PromiseStore {
 
     private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
+
+    private final CheckedFile file;
+    private final RepeatedWrite writes;
+
+    /** A store in this file. */
+    public FilePromiseStore(final CheckedFile file, final WriteExecutors executors) {
+        this.file = file;
+        writes = new RepeatedWrite(file.toString(), executors, QUORUM);
+    }
 
     /** The file of this node. */
     public static CheckedFile fileOf(final StateFiles files, final NodeId node) {
@@ -33,20 +44,26 @@ public record FilePromiseStore(CheckedFile file, Executor blocking) implements P
                 .orElse(0L);
     }
 
+    /** Runs {@code onDone} after the first attempt, because a full disk must not cost the node its lease. */
     @Override
     public void store(final long promiseNs, final Runnable onDone) {
-        blocking.execute(() -> {
+        final AtomicBoolean isFirstAttempt = new AtomicBoolean(true);
+        writes.submit(() -> {
             try {
                 file.write(content -> content.putLong(promiseNs));
-            } catch (final IOException | RuntimeException e) {
-                QUORUM.error(
-                        "{} cannot be written: {}. Before you start this node with shorter timeouts, leave it"
-                                + " stopped for {} ms",
-                        file,
-                        e.getMessage(),
-                        TimeUnit.NANOSECONDS.toMillis(promiseNs));
+            } catch (final IOException e) {
+                if (isFirstAttempt.get()) {
+                    QUORUM.error(
+                            "As long as {} is not written, leave this node stopped for {} ms before you start it with"
+                                    + " shorter timeouts",
+                            file,
+                            TimeUnit.NANOSECONDS.toMillis(promiseNs));
+                }
+                throw e;
             } finally {
-                onDone.run();
+                if (isFirstAttempt.getAndSet(false)) {
+                    onDone.run();
+                }
             }
         });
     }

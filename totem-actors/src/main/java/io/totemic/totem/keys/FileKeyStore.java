@@ -8,7 +8,9 @@ import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
+import io.totemic.membership.RepeatedWrite;
 import io.totemic.membership.StateFiles;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import java.io.IOException;
@@ -32,18 +34,18 @@ public final class FileKeyStore implements KeyStore {
     private final CheckedFile file;
     private final KeySource source;
     private final Executor blocking;
-    private volatile KeyState latest = KeyState.NONE;
+    private final RepeatedWrite writes;
 
     /**
      * A store in {@code directory}, which must exist.
      *
      * @param source the key of the cluster
-     * @param blocking runs blocking operations
      */
-    public FileKeyStore(final Path directory, final KeySource source, final Executor blocking) {
+    public FileKeyStore(final Path directory, final KeySource source, final WriteExecutors executors) {
         file = fileOf(StateFiles.in(directory));
         this.source = source;
-        this.blocking = blocking;
+        blocking = executors.now();
+        writes = new RepeatedWrite(file.toString(), executors, TOTEM);
     }
 
     /** The file of the key state. */
@@ -81,20 +83,9 @@ public final class FileKeyStore implements KeyStore {
 
     @Override
     public void store(final KeyState state) {
-        latest = state;
-        blocking.execute(this::writeLatest);
-    }
-
-    /** Writes may run out of order, so each writes the latest state. */
-    private synchronized void writeLatest() {
-        final KeyState state = latest;
-        try {
-            file.write(content -> content.putLong(state.activation())
-                    .putShort((short) state.active())
-                    .putShort((short) state.retired()));
-        } catch (final IOException e) {
-            TOTEM.error("Keys: {} cannot be stored in {}: {}", state, file, e.getMessage());
-        }
+        writes.submit(() -> file.write(content -> content.putLong(state.activation())
+                .putShort((short) state.active())
+                .putShort((short) state.retired())));
     }
 
     @Override
@@ -120,7 +111,11 @@ public final class FileKeyStore implements KeyStore {
                 TOTEM.info("Keys: {} has taken the place of {}", nextPath, main);
             }
         } catch (final IOException | ConfigException e) {
-            TOTEM.error("Keys: key {} cannot be removed from {}: {}", ClusterKey.idText(keyId), main, e.getMessage());
+            TOTEM.error(
+                    "Keys: key {} cannot be removed from {}: {}. The next start tries again",
+                    ClusterKey.idText(keyId),
+                    main,
+                    e.getMessage());
         }
     }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
+import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import java.io.IOException;
@@ -68,13 +69,13 @@ class FileKeyStoreTest {
     }
 
     @Test
-    void shouldKeepTheLastStateWhenWritesOvertakeEachOther() {
+    void shouldWriteOnlyTheLastStateThatWaits() {
         final List<Runnable> writes = new ArrayList<>();
-        final FileKeyStore store = new FileKeyStore(directory, source(), writes::add);
+        final FileKeyStore store = new FileKeyStore(directory, source(), new WriteExecutors(writes::add, writes::add));
         store.store(new KeyState(1, 5, 0));
         store.store(new KeyState(2, 6, 0));
 
-        writes.get(1).run();
+        assertThat(writes).hasSize(1);
         writes.get(0).run();
 
         assertThat(store.load()).isEqualTo(new KeyState(2, 6, 0));
@@ -145,7 +146,7 @@ class FileKeyStoreTest {
     }
 
     private FileKeyStore store() {
-        return new FileKeyStore(directory, source(), Runnable::run);
+        return new FileKeyStore(directory, source(), new WriteExecutors(Runnable::run, never -> {}));
     }
 
     private List<Integer> ids() {
