@@ -12,6 +12,7 @@ import io.totemic.cpg.core.CpgMessage;
 import io.totemic.inspection.Content;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.SickNode;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StateDirectory;
@@ -34,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -91,6 +93,7 @@ public final class Replicas {
         private final ActorRef<Command> replica;
         private volatile Status status;
         private volatile CaughtUp caughtUp;
+        private volatile List<SickNode> sick = List.of();
         private volatile Optional<Boolean> isDurable = Optional.empty();
         private volatile Supplier<Content> content = Content.Opaque::new;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
@@ -104,6 +107,11 @@ public final class Replicas {
         /** Updates whether the replica serves, and the reason if it does not. */
         public void status(final boolean isServing, final String reason) {
             status = new Status(status.group(), isServing, reason);
+        }
+
+        /** Updates which nodes this replica knows to be sick. */
+        public void sickNodes(final List<SickNode> now) {
+            sick = List.copyOf(now);
         }
 
         /** Notes how the replica has caught up. */
@@ -234,6 +242,24 @@ public final class Replicas {
         final Map<String, Registration> oldest = new TreeMap<>();
         new TreeMap<>(registrations).values().forEach(each -> oldest.putIfAbsent(each.status.group(), each));
         return oldest;
+    }
+
+    /** The nodes whose replicas hold up those on this node, or are left out by them; sorted, and each finding once. */
+    @InternalApi
+    public List<SickNode> sickNodes() {
+        return registrations.values().stream()
+                .flatMap(registration -> registration.sick.stream())
+                .distinct()
+                .sorted(Comparator.comparing(SickNode::node).thenComparing(SickNode::symptom))
+                .toList();
+    }
+
+    /** Whether the actor with this path is one of the replicas. */
+    @InternalApi
+    public boolean runsIn(final ActorPath actor) {
+        // A replica registers a message adapter, which is its child.
+        return registrations.values().stream()
+                .anyMatch(registration -> registration.replica.path().parent().equals(actor));
     }
 
     /** Whether all replicas serve; true if there are none. */

@@ -189,6 +189,12 @@ public final class DrivenRun {
         nodes.replicaFiles(node).fail(true);
     }
 
+    /** Lets the replicas on this node handle no more messages, or ends that. */
+    public void setReplicasBlocked(final NodeId node, final boolean areBlocked) {
+        final NodeSet before = tasks.withBlockedReplicas();
+        tasks.blockReplicas(areBlocked ? before.plus(node) : before.minus(node));
+    }
+
     /** Cuts one of the redundant links in one direction, or ends that. */
     public void setLinkCut(final int link, final NodeSet from, final NodeSet to, final boolean isCut) {
         disturbedUntilNs = Math.max(disturbedUntilNs, scheduling.nowNs());
@@ -199,6 +205,7 @@ public final class DrivenRun {
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public void heal() {
         nodes.heal();
+        tasks.blockReplicas(NodeSet.EMPTY);
         tasks.release();
         disturbedUntilNs = scheduling.nowNs();
         needsHealing = false;

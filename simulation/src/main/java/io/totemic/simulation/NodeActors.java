@@ -78,6 +78,7 @@ final class NodeActors {
         final Replicas replicas = Replicas.of(node.lives(), configured);
         replicas.files().mount(node.replicaFiles());
         replicas.snapshotThreads(tasks::runBeside);
+        tasks.own(node, replicas);
         if (hasOwnSystem) {
             own = system.create("node-" + self, new Totemic.Setup(self, doors, node.terminated(), replicas));
             tasks.own(node, own);

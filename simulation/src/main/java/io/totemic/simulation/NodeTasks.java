@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.Replicas;
+import io.totemic.protocol.NodeSet;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -46,6 +48,9 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     // Only for look-ups, since its order differs between runs.
     private final IdentityHashMap<ActorSystem, Owner> bySystem = new IdentityHashMap<>();
     private final Map<SimulatedNode, List<Runnable>> held = new LinkedHashMap<>();
+    private final Map<SimulatedNode, Replicas> replicas = new IdentityHashMap<>();
+    private final Map<Runnable, SimulatedNode> blocked = new LinkedHashMap<>();
+    private NodeSet withBlockedReplicas = NodeSet.EMPTY;
 
     NodeTasks(final SimulatedScheduling scheduling, final Failures failures) {
         this.scheduling = scheduling;
@@ -69,9 +74,46 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         bySystem.put(Adapter.toClassic(system), new Owner(node, false));
     }
 
+    /** Notes which replicas run on the node. */
+    void own(final SimulatedNode node, final Replicas ofNode) {
+        replicas.put(node, ofNode);
+    }
+
+    /** The replicas on exactly these nodes handle no messages, also after a restart. */
+    void blockReplicas(final NodeSet nodes) {
+        withBlockedReplicas = nodes;
+        releaseReplicas();
+    }
+
+    NodeSet withBlockedReplicas() {
+        return withBlockedReplicas;
+    }
+
+    private boolean areReplicasBlocked(final SimulatedNode node) {
+        return withBlockedReplicas.contains(node.process().node()) && !node.isDead();
+    }
+
+    private boolean isBlockedReplica(final SimulatedNode node, final Mailbox mailbox) {
+        return areReplicasBlocked(node)
+                && replicas.get(node).runsIn(mailbox.actor().self().path());
+    }
+
+    private void releaseReplicas() {
+        for (final Runnable task : List.copyOf(blocked.keySet())) {
+            if (!areReplicasBlocked(blocked.get(task))) {
+                blocked.remove(task);
+                scheduling.execute(task);
+            }
+        }
+    }
+
     @Override
     public boolean holds(final Runnable task) {
         final Owner owner = ownerOf(task);
+        if (owner != null && isBlockedReplica(owner.node(), (Mailbox) task)) {
+            blocked.put(task, owner.node());
+            return true;
+        }
         if (owner == null || owner.node().pauseLeftNs() <= 0) {
             return false;
         }
@@ -91,9 +133,10 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         scheduling.schedule(scheduling.random().nextInt(isSlow ? SLOW_BESIDE_NS : BESIDE_NS), task);
     }
 
-    /** Releases the waiting tasks of nodes that are no longer paused. */
+    /** Releases the waiting tasks of nodes that are no longer paused, or have ended. */
     void release() {
         List.copyOf(held.keySet()).forEach(this::release);
+        releaseReplicas();
     }
 
     private void release(final SimulatedNode node) {

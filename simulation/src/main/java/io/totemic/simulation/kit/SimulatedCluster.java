@@ -166,6 +166,22 @@ public final class SimulatedCluster {
         return this;
     }
 
+    /**
+     * Blocks all replicas of state machines, maps and locks on the node, as a state machine does that never returns.
+     * The node and its other actors continue. This lasts through restarts, until {@link #unblockReplicas} or
+     * {@link #heal}.
+     */
+    public SimulatedCluster blockReplicas(final int node) {
+        run.setReplicasBlocked(NodeId.of(node), true);
+        return this;
+    }
+
+    /** Ends {@link #blockReplicas}. */
+    public SimulatedCluster unblockReplicas(final int node) {
+        run.setReplicasBlocked(NodeId.of(node), false);
+        return this;
+    }
+
     /** Suspends the node and its actors for this duration. Whatever arrives meanwhile waits. */
     public SimulatedCluster pause(final int node, final Duration duration) {
         return act(new Action.Pause(NodeId.of(node), duration.toNanos()));
