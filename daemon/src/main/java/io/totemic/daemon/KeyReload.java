@@ -71,11 +71,14 @@ final class KeyReload {
 
     /** Makes all members seal with the key that was loaded last, and drop the old one. */
     void activate() {
+        String obstacle = "the ring was being formed, or did not answer";
         for (int attempt = 0; wanted != 0 && attempt < ATTEMPTS; attempt++) {
             try {
                 final KeyStatus status = answer(keys.status());
                 if (status.own().active() != wanted) {
-                    answer(keys.activate(wanted));
+                    if (answer(keys.activate(wanted)) instanceof KeyChange.Refused refused) {
+                        obstacle = refused.rule();
+                    }
                 } else if (status.live().size() > 1) {
                     makeRoom(status);
                 } else {
@@ -91,7 +94,10 @@ final class KeyReload {
             }
         }
         if (wanted != 0) {
-            TOTEM.error("Keys: key {} has not taken the place of the old one; see rekey", ClusterKey.idText(wanted));
+            TOTEM.error(
+                    "Keys: key {} has not taken the place of the old one: {}. See totemic rekey status",
+                    ClusterKey.idText(wanted),
+                    obstacle);
         }
     }
 

@@ -71,7 +71,10 @@ public enum Capability {
     OWN_HISTORY(17),
 
     /** The node proves its identity in its answers to pings. */
-    PROVEN_PINGS(19);
+    PROVEN_PINGS(19),
+
+    /** A change of nodes or votes does not wait for ever for a member that cannot store it. */
+    OVERDUE_PLEDGES(20);
 
     private final int number;
 

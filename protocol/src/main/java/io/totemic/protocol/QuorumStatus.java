@@ -22,6 +22,7 @@ import java.util.Set;
  * @param roster the identity and the nodes of the cluster
  * @param notices for the operator: where this node counts by something other than its file, and what to do
  * @param device the quorum device; each node has flags that say whether it votes there
+ * @param sickNodes the members that have not stored a change of nodes or votes in time
  */
 public record QuorumStatus(
         QuorumVerdict verdict,
@@ -32,7 +33,8 @@ public record QuorumStatus(
         Set<Mode> modes,
         AgreedRoster roster,
         List<String> notices,
-        Device device) {
+        Device device,
+        List<SickNode> sickNodes) {
 
     /**
      * The quorum device.
@@ -133,7 +135,22 @@ public record QuorumStatus(
         Objects.requireNonNull(explanation, "explanation");
         nodes = List.copyOf(nodes);
         notices = List.copyOf(notices);
+        sickNodes = List.copyOf(sickNodes);
         modes = Collections.unmodifiableSet(modes.isEmpty() ? EnumSet.noneOf(Mode.class) : EnumSet.copyOf(modes));
+    }
+
+    /** A status without sick nodes. */
+    public QuorumStatus(
+            final QuorumVerdict verdict,
+            final RingId ringId,
+            final NodeSet members,
+            final QuorumExplanation explanation,
+            final List<Node> nodes,
+            final Set<Mode> modes,
+            final AgreedRoster roster,
+            final List<String> notices,
+            final Device device) {
+        this(verdict, ringId, members, explanation, nodes, modes, roster, notices, device, List.of());
     }
 
     /** A status without a roster and notices. */
@@ -149,6 +166,7 @@ public record QuorumStatus(
 
     /** This status, with the decision pending until the next configuration is synchronised. */
     public QuorumStatus pending() {
-        return new QuorumStatus(verdict.pending(), ringId, members, explanation, nodes, modes, roster, notices, device);
+        return new QuorumStatus(
+                verdict.pending(), ringId, members, explanation, nodes, modes, roster, notices, device, sickNodes);
     }
 }

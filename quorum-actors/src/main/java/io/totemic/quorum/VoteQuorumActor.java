@@ -31,6 +31,7 @@ import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.quorum.lease.LeaseCommand;
 import io.totemic.quorum.lease.LeaseEnvironment;
 import io.totemic.quorum.lease.LeaseKeeper;
+import io.totemic.quorum.lease.core.LeaseSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.core.OutgoingMessage;
@@ -134,11 +135,16 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                         leases.life(),
                         rosters::hasReplicatedData));
 
+        limitStorage(leases.settings());
         this.time = time;
         lease.onStatus(core.status(), core);
         this.store = store;
         final ActorRef<ProtocolMessage> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new VoteQuorum.DeadlinesDue(time.nowNs())));
+    }
+
+    private void limitStorage(final LeaseSettings timers) {
+        core.limitStorage(timers.silenceNs() > 0 ? 2 * timers.silenceNs() : timers.consensusNs());
     }
 
     @Override
@@ -149,6 +155,9 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                     return applied();
                 })
                 .onMessage(LeaseCommand.class, m -> {
+                    if (m instanceof LeaseCommand.SettingsChanged changed) {
+                        limitStorage(changed.settings());
+                    }
                     lease.onCommand(m);
                     return applied();
                 })

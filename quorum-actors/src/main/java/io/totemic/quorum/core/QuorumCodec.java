@@ -44,6 +44,7 @@ final class QuorumCodec {
     private static final int CLAIM = VOTEQUORUM + 70;
     private static final int IDENTITY_STORED = VOTEQUORUM + 71;
     private static final int DEVICE_REPORT = VOTEQUORUM + 72;
+    private static final int PLEDGES_OVERDUE = VOTEQUORUM + 73;
 
     private static final int TWO_NODE = 1;
     private static final int WAIT_FOR_ALL = 2;
@@ -100,6 +101,11 @@ final class QuorumCodec {
         if (message instanceof QuorumMessage.RosterPledged promise) {
             final byte[] whole = new byte[HEADER_BYTES + 16];
             begin(whole, ROSTER_PLEDGED).putLong(promise.number()).putLong(promise.ringSeq());
+            return whole;
+        }
+        if (message instanceof QuorumMessage.PledgesOverdue overdue) {
+            final byte[] whole = new byte[HEADER_BYTES + 16];
+            begin(whole, PLEDGES_OVERDUE).putLong(overdue.number()).putLong(overdue.ringSeq());
             return whole;
         }
         if (message instanceof QuorumMessage.Claim claim) {
@@ -208,6 +214,7 @@ final class QuorumCodec {
                     ROSTER_RECORD,
                     ROSTER_WANTED,
                     ROSTER_PLEDGED,
+                    PLEDGES_OVERDUE,
                     CLAIM,
                     DEVICE_REPORT,
                     IDENTITY_STORED -> true;
@@ -240,6 +247,7 @@ final class QuorumCodec {
                         case CLAIM -> RosterCodec.getClaim(bytes);
                         case IDENTITY_STORED -> new QuorumMessage.IdentityStored(bytes.getLong());
                         case DEVICE_REPORT -> deviceReport(bytes);
+                        case PLEDGES_OVERDUE -> new QuorumMessage.PledgesOverdue(bytes.getLong(), bytes.getLong());
                         case ROSTER_PLEDGED -> new QuorumMessage.RosterPledged(bytes.getLong(), bytes.getLong());
                         default -> null;
                     };

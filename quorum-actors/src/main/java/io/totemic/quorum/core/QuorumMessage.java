@@ -17,6 +17,7 @@ public sealed interface QuorumMessage
                 QuorumMessage.ModesChanged,
                 QuorumMessage.RosterWanted,
                 QuorumMessage.RosterPledged,
+                QuorumMessage.PledgesOverdue,
                 QuorumMessage.Claim,
                 QuorumMessage.IdentityStored,
                 QuorumMessage.DeviceReport,
@@ -65,6 +66,9 @@ public sealed interface QuorumMessage
 
     /** The sender has stored its promise for the roster with this number, made on the ring with this sequence. */
     record RosterPledged(long number, long ringSeq) implements QuorumMessage {}
+
+    /** The sender has waited long enough for the promises of all members; number and sequence are as in a promise. */
+    record PledgesOverdue(long number, long ringSeq) implements QuorumMessage {}
 
     /**
      * Which cluster the sender takes itself for a node of, and how far that can be trusted.

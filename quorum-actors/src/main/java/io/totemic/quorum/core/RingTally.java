@@ -55,6 +55,7 @@ public final class RingTally {
     private boolean isContributionDue;
     private int openWindow;
     private long windowDeadlineNs = NEVER;
+    private long storagePatienceNs = NEVER;
     private int trackedVotes;
     private QuorumStatus status;
     private long droppedMessages;
@@ -445,7 +446,18 @@ public final class RingTally {
 
     /** Time in ns at which to call {@link #onTime} next; {@code Long.MAX_VALUE} for never. */
     public long deadlineNs() {
-        return Math.min(windowDeadlineNs, device.deadlineNs());
+        return Math.min(Math.min(windowDeadlineNs, device.deadlineNs()), pledgesDeadlineNs());
+    }
+
+    private long pledgesDeadlineNs() {
+        return storagePatienceNs == NEVER || isSuspended
+                ? NEVER
+                : rosters.pledges().deadlineNs();
+    }
+
+    /** Sets how long members may take to store a change of the roster; until then, there is no limit. */
+    public void limitStorage(final long patienceNs) {
+        storagePatienceNs = patienceNs;
     }
 
     /** Handles the deadlines that are due at {@code nowNs}. */
@@ -453,6 +465,13 @@ public final class RingTally {
         if (nowNs >= windowDeadlineNs) {
             windowDeadlineNs = NEVER;
             submit(new QuorumMessage.WindowExpired(openWindow), out);
+        }
+        if (nowNs >= pledgesDeadlineNs()) {
+            rosters.pledges()
+                    .onTime(nowNs, storagePatienceNs)
+                    .filter(overdue -> capabilities.has(Capability.OVERDUE_PLEDGES))
+                    .ifPresent(overdue -> submit(overdue, out));
+            publishChange(out);
         }
         if (device.expire(nowNs)) {
             reportDevice(out);
@@ -517,7 +536,8 @@ public final class RingTally {
                 modes,
                 settings.hasProvider() ? rosters.published() : AgreedRoster.NONE,
                 notices(),
-                new QuorumStatus.Device(device.name(), own.deviceVotes()));
+                new QuorumStatus.Device(device.name(), own.deviceVotes()),
+                rosters.pledges().sickNodes());
     }
 
     private List<String> notices() {

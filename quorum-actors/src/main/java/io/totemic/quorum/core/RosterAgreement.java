@@ -26,8 +26,10 @@ import java.util.TreeMap;
  * old or the new one.
  *
  * <p>A change begins when all members want the same roster and the ring is quorate by both. Each member then promises,
- * on its disk, not to decide by the old roster alone. When the last promise is delivered, the new roster is the agreed
- * one. Until then, and on each later ring that knows of a promise but not of its end, only rings that are quorate by
+ * on its disk, not to decide by the old roster alone. When enough promises are delivered, as {@link Pledges} says, the
+ * new roster is the agreed one.
+ *
+ * <p>Until then, and on each later ring that knows of a promise but not of its end, only rings that are quorate by
  * both rosters are quorate.
  *
  * <p>Any quorate ring has a member in common with the ring that agreed on the latest roster, which therefore decides.
@@ -61,7 +63,7 @@ final class RosterAgreement {
     private Vetoes vetoes;
 
     private final TreeMap<NodeId, Roster> wantedBy = new TreeMap<>();
-    private final Set<NodeId> promised = new HashSet<>();
+    private Pledges pledges = Pledges.NONE;
     private final Set<NodeId> identified = new HashSet<>();
     private Pledge change;
     private Consensus current;
@@ -102,6 +104,7 @@ final class RosterAgreement {
 
     /** The next ring begins: a guest counts by its own record again, and by the expected votes that it has stored. */
     void onNextRing(final int trackedVotes) {
+        pledges = Pledges.NONE;
         if (isGuest) {
             isGuest = false;
             latest = record;
@@ -224,9 +227,9 @@ final class RosterAgreement {
                 identified.add(sender);
             }
         } else if (message instanceof QuorumMessage.RosterPledged promise) {
-            if (change != null && promise.number() == latest.number() + 1 && promise.ringSeq() == ringSeq) {
-                promised.add(sender);
-            }
+            pledges.onPledged(sender, promise);
+        } else if (message instanceof QuorumMessage.PledgesOverdue overdue) {
+            pledges.onOverdue(overdue);
         } else {
             countsFor(message).forEach(count -> count.onMessage(sender, message));
         }
@@ -262,6 +265,8 @@ final class RosterAgreement {
                 && stored.number() == latest.number()
                 && stored.pledge().filter(change::equals).isPresent()) {
             awaited.add(new QuorumMessage.RosterPledged(latest.number() + 1, ringSeq));
+        } else if (pledges.isMadeUpBy(self, stored)) {
+            awaited.add(new QuorumMessage.RosterPledged(stored.number(), ringSeq));
         }
         if (vetoes != null
                 && !stored.identity().isSettled()
@@ -310,18 +315,29 @@ final class RosterAgreement {
         } else if (change != null && change.ringSeq() != ringSeq) {
             promise(change.in(ringSeq), out);
         }
-        if (change != null && promised.containsAll(wantedBy.keySet()) && next.isQuorate()) {
+        if (change != null && hasEnoughPledges() && next.isQuorate()) {
             latest = latest.followedBy(change.roster());
             keep(latest, out);
             current = next;
             next = null;
             change = null;
-            promised.clear();
             recountFiles();
             advance(out);
         } else if (latest.number() > 0 && deciding().isQuorate()) {
             onQuorate(out);
         }
+    }
+
+    private boolean hasEnoughPledges() {
+        return pledges.areComplete()
+                || (latest.number() > 0
+                        && pledges.sufficeFor(latest.agreed(), current.explanation())
+                        && pledges.sufficeFor(change.roster(), next.explanation()));
+    }
+
+    /** The wait for the promises of the latest change on this ring. */
+    Pledges pledges() {
+        return pledges;
     }
 
     /** A device stores nothing, so it may next choose a part that has never heard of what this one agrees. */
@@ -428,7 +444,7 @@ final class RosterAgreement {
 
     private void promise(final Pledge pledge, final Effects<QuorumEffect> out) {
         change = pledge;
-        promised.clear();
+        pledges = new Pledges(latest.number() + 1, ringSeq, ring());
         keep(latest.pledging(pledge), out);
     }
 
@@ -532,6 +548,7 @@ final class RosterAgreement {
                             ? "The file is not in force: " + RosterNotices.ONLY_BY_DEVICE
                             : RosterNotices.otherFile(file, latest.agreed(), explanation()));
         }
+        pledges.sickNodes().forEach(sick -> notices.add(RosterNotices.notStored(sick, change != null)));
         return notices;
     }
 

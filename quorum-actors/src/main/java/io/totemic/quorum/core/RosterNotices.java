@@ -5,6 +5,7 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.QuorumExplanation;
+import io.totemic.protocol.SickNode;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,6 +29,13 @@ final class RosterNotices {
     static String openChange(final Roster agreed, final Roster promised, final QuorumExplanation now) {
         return "The cluster was changing from " + agreed + " to " + promised + ", and needs quorum by both. "
                 + force(now);
+    }
+
+    static String notStored(final SickNode sick, final boolean isOpen) {
+        return (isOpen
+                        ? "The change of nodes or votes is not in force, and quorum still needs the old ones too: "
+                        : "The change of nodes or votes is in force, but ")
+                + sick.sentence();
     }
 
     static String veto(final Vetoes.Veto veto, final Roster agreed, final QuorumExplanation byAgreed) {

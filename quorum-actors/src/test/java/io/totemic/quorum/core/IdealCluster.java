@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * configuration at once, and all its members deliver each message at once.
  */
 final class IdealCluster {
+    static final long STORAGE_PATIENCE_NS = 1_800_000_000L;
 
     private static final class Node implements QuorumEffect.Handler {
         private final IdealCluster cluster;
@@ -42,6 +43,7 @@ final class IdealCluster {
             this.cluster = cluster;
             id = settings.self();
             tally = new RingTally(settings, Optional.ofNullable(cluster.rosters.get(id)));
+            tally.limitStorage(STORAGE_PATIENCE_NS);
         }
 
         private void apply() {
@@ -71,6 +73,10 @@ final class IdealCluster {
 
         @Override
         public void keep(final QuorumEffect.Keep effect) {
+            if (cluster.hung.containsKey(id)) {
+                cluster.hung.put(id, () -> keep(effect));
+                return;
+            }
             cluster.rosters.put(id, effect.record());
             cluster.stored.addLast(() -> {
                 if (cluster.up.get(id) == this) {
@@ -92,6 +98,8 @@ final class IdealCluster {
     private final TreeMap<NodeId, RosterRecord> rosters = new TreeMap<>();
     private final Deque<Runnable> stored = new ArrayDeque<>();
     private final Deque<SaidMessage> said = new ArrayDeque<>();
+    private final TreeMap<NodeId, Runnable> hung = new TreeMap<>();
+    private Capabilities capabilities = Capabilities.NONE.plus(Capability.QUORUM_DEVICES.number());
     private List<NodeSet> parts;
     private long ringSeq;
     private long nowNs;
@@ -115,6 +123,22 @@ final class IdealCluster {
             up.put(node, new Node(this, settings.get(node).tracking(tracked.getOrDefault(node, 0))));
         }
         configure();
+    }
+
+    /** Later rings have this capability too. */
+    void add(final Capability capability) {
+        capabilities = capabilities.plus(capability.number());
+    }
+
+    /** The disk of a node stores no roster from now on. */
+    void hangDisk(final NodeId node) {
+        hung.put(node, () -> {});
+    }
+
+    /** The disk works again, and stores the last roster that it was given. */
+    void repairDisk(final NodeId node) {
+        hung.remove(node).run();
+        deliver();
     }
 
     /** Stops a node without notice. */
@@ -283,11 +307,7 @@ final class IdealCluster {
             node.contribution = null;
             node.tally.onSuspended(node.effects);
             node.tally.onConfiguration(
-                    new RegularConfiguration(
-                            ringId,
-                            members,
-                            members.minus(node.configuration),
-                            Capabilities.NONE.plus(Capability.QUORUM_DEVICES.number())),
+                    new RegularConfiguration(ringId, members, members.minus(node.configuration), capabilities),
                     nowNs,
                     node.effects);
             node.configuration = members;

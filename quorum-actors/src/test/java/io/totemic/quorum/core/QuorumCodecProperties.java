@@ -45,6 +45,7 @@ class QuorumCodecProperties {
                         new QuorumMessage.ModesChanged(true, false), new QuorumMessage.ModesChanged(false, true)),
                 votes.map(own -> new QuorumMessage.RosterWanted(roster(own))),
                 any.map(ring -> new QuorumMessage.RosterPledged(ring, 7)),
+                any.map(ring -> new QuorumMessage.PledgesOverdue(ring, 7)),
                 votes.map(own -> new RosterRecord(own, roster(own), Optional.empty())),
                 votes.map(own ->
                         new RosterRecord(3, roster(7), Optional.of(new RosterRecord.Pledge(1L << 40, roster(own))))),

@@ -5,6 +5,7 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -80,6 +81,7 @@ final class RosterHistory {
                                 case FORGETS_PROMISE -> disk.settled();
                                 default -> disk;
                             }));
+            tally.limitStorage(0);
             ring = null;
             isSynchronised = false;
         }
@@ -120,6 +122,14 @@ final class RosterHistory {
             apply();
             check();
             return true;
+        }
+
+        /** Two calls are the deadline for promises, so that many changes are agreed without some members. */
+        private void losePatience() {
+            if (capabilities.has(Capability.OVERDUE_PLEDGES)) {
+                tally.onTime(0, effects);
+                apply();
+            }
         }
 
         private void write() {
@@ -201,6 +211,7 @@ final class RosterHistory {
                     final Node node = anyNode();
                     if (node.isUp()) {
                         node.deliver();
+                        node.losePatience();
                     }
                 }
             }

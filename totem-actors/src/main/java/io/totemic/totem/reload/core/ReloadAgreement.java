@@ -182,7 +182,7 @@ public final class ReloadAgreement {
         } else if (message instanceof ReloadMessage.Cancel cancel) {
             if (round != null && round.isFor(cancel.reload())) {
                 final NodeSet silent = configuration.members().minus(NodeSet.copyOf(round.reports.keySet()));
-                end("nodes " + silent + " have not read their files in time", out);
+                end("nodes " + silent + " have not read their files in time; check their disks, or stop them", out);
             }
         } else {
             droppedMessages++;

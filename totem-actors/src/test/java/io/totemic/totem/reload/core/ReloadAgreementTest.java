@@ -418,7 +418,8 @@ class ReloadAgreementTest {
         deliver();
 
         assertThat(node(ONE).answers)
-                .containsExactly(new ReloadResult.TryAgain("nodes 3 have not read their files in time"));
+                .containsExactly(new ReloadResult.TryAgain(
+                        "nodes 3 have not read their files in time; check their disks, or stop them"));
         assertThat(nodes.values()).allSatisfy(each -> assertThat(each.done).isEmpty());
         assertThat(node(ONE).core.deadlineNs()).isEqualTo(Deadlines.NONE);
     }
