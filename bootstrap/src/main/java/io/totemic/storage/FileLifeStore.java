@@ -7,7 +7,10 @@ package io.totemic.storage;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileCondition;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
@@ -22,8 +25,9 @@ final class FileLifeStore implements LifeStore {
     private final Life unlisted;
     private final Executor blocking;
     private final SortedMap<String, Life> lives = new ConcurrentSkipListMap<>();
-    private long changes;
-    private long changesWritten;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private boolean isWriting;
+    private volatile boolean isFailing;
 
     /**
      * Reads the file if it exists.
@@ -53,38 +57,60 @@ final class FileLifeStore implements LifeStore {
 
     @Override
     public void store(final String group, final Life life, final Runnable onStored) {
-        final long change = note(group, life);
-        blocking.execute(() -> {
-            write(group, change);
-            onStored.run();
-        });
+        if (note(group, life, onStored)) {
+            blocking.execute(this::writeWaiting);
+        }
     }
 
-    private synchronized long note(final String group, final Life life) {
+    @Override
+    public boolean isFailing() {
+        return isFailing;
+    }
+
+    /** Returns whether a writer must be started. */
+    private synchronized boolean note(final String group, final Life life, final Runnable onStored) {
         if (life.equals(Life.NONE) && unlisted.equals(Life.NONE)) {
             lives.remove(group);
         } else {
             lives.put(group, life);
         }
-        return ++changes;
+        waiting.add(onStored);
+        final boolean wasIdle = !isWriting;
+        isWriting = true;
+        return wasIdle;
     }
 
-    /** Writes all groups that change at the same time at once, as they do when the ring changes. */
-    private synchronized void write(final String group, final long change) {
-        if (change <= changesWritten) {
-            return;
+    private synchronized List<Runnable> takeWaiting() {
+        final List<Runnable> taken = List.copyOf(waiting);
+        waiting.clear();
+        isWriting = !taken.isEmpty();
+        return taken;
+    }
+
+    /** Holds no monitor, so a disk that hangs costs one thread. Groups that change meanwhile share the next write. */
+    private void writeWaiting() {
+        for (List<Runnable> taken = takeWaiting(); !taken.isEmpty(); taken = takeWaiting()) {
+            write();
+            taken.forEach(Runnable::run);
         }
-        final long written = changes;
+    }
+
+    private void write() {
         try {
             file.write(lives);
-            changesWritten = written;
-        } catch (final IOException e) {
-            REPLICA.error(
-                    "the life of {} cannot be stored in {}: {}. If all replicas are restarted at once, nobody will know"
-                            + " that their state was lost",
-                    group,
-                    file,
-                    e.getMessage());
+            if (isFailing) {
+                REPLICA.info("{} is up to date again", file);
+            }
+            isFailing = false;
+        } catch (final IOException | UncheckedIOException e) {
+            if (!isFailing) {
+                REPLICA.error(
+                        "{} cannot be written: {}. Until it can, this node will not know after a restart that it has"
+                                + " lost a state",
+                        file,
+                        e.getMessage());
+            }
+            isFailing = true;
         }
     }
 }

@@ -49,6 +49,14 @@ public interface LifeStore {
     /** The last life that was stored for this group of replicas. Does not block. */
     Life load(String group);
 
-    /** Stores a life. {@code onStored} is run, by any thread, when the life is on disk or cannot be written. */
+    /**
+     * Stores a life, without waiting for the disk. {@code onStored} is run, by any thread, when the life is on disk or
+     * cannot be written.
+     */
     void store(String group, Life life, Runnable onStored);
+
+    /** Whether the last write has failed. The next one that succeeds stores the lives of all groups. */
+    default boolean isFailing() {
+        return false;
+    }
 }

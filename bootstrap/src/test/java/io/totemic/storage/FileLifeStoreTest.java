@@ -11,9 +11,14 @@ import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileLifeStoreTest {
@@ -59,6 +64,77 @@ final class FileLifeStoreTest {
         store().store("other", new LifeStore.Life(4, 4), () -> {});
         waiting.forEach(Runnable::run);
         assertThat(store().load("orders")).isNotEqualTo(LifeStore.Life.NONE);
+    }
+
+    @Test
+    @Timeout(10)
+    void shouldTakeLivesWhileAWriteHangs() throws InterruptedException {
+        final Semaphore entered = new Semaphore(0);
+        final Semaphore mayReturn = new Semaphore(0);
+        final Semaphore stored = new Semaphore(0);
+        final FileLifeStore store = new FileLifeStore(
+                new LivesFile(
+                        filesThatFirst(() -> {
+                            entered.release();
+                            mayReturn.acquireUninterruptibly();
+                        }),
+                        SELF),
+                task -> new Thread(task).start());
+        store.store("orders", new LifeStore.Life(8, 12), stored::release);
+        entered.acquire();
+
+        try {
+            assertThat(CompletableFuture.runAsync(
+                            () -> store.store("orders", new LifeStore.Life(8, 16), stored::release)))
+                    .succeedsWithin(Duration.ofSeconds(5));
+            assertThat(stored.availablePermits()).isZero();
+        } finally {
+            mayReturn.release(2);
+        }
+
+        stored.acquire(2);
+        assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 16));
+    }
+
+    @Test
+    void shouldMakeGoodAFailedWriteWithTheNextOne() throws IOException {
+        final FileLifeStore store = new FileLifeStore(new LivesFile(StateFiles.in(directory), SELF), Runnable::run);
+        final Path obstacle = Files.createDirectories(directory.resolve("lives_2.next/full"));
+        store.store("orders", new LifeStore.Life(8, 12), () -> {});
+        assertThat(store.isFailing()).isTrue();
+
+        Files.delete(obstacle);
+        Files.delete(obstacle.getParent());
+        store.store("other", new LifeStore.Life(4, 4), () -> {});
+
+        assertThat(store.isFailing()).isFalse();
+        assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
+    }
+
+    private StateFiles filesThatFirst(final Runnable beforeWrite) {
+        final StateFiles real = StateFiles.in(directory);
+        return new StateFiles() {
+            @Override
+            public Optional<byte[]> read(final String name) {
+                return real.read(name);
+            }
+
+            @Override
+            public void write(final String name, final byte[] content) throws IOException {
+                beforeWrite.run();
+                real.write(name, content);
+            }
+
+            @Override
+            public void rename(final String name, final String newName) throws IOException {
+                real.rename(name, newName);
+            }
+
+            @Override
+            public String pathOf(final String name) {
+                return real.pathOf(name);
+            }
+        };
     }
 
     private FileLifeStore store() {
