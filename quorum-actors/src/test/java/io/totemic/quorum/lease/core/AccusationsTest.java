@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.lease.core;
+
+import static io.totemic.quorum.Tables.digits;
+import static io.totemic.quorum.Tables.nodes;
+import static io.totemic.quorum.Tables.rule;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.Pulse;
+import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What node 1 concludes. A report is written node:late:silent:stalling, and the first one is its own. */
+class AccusationsTest {
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                                  | members | reports                     | verdict        | unpromised
+            one observer is not enough              | 123     | 1:3:3:-                     | none           | 3
+            a majority excludes a silent node       | 123     | 1:3:3:- 2:3:3:-             | SILENT 3       | 3
+            but only if this node agrees            | 12345   | 1:-:-:- 2:5:5:- 3:5:5:- 4:5:5:- | none       | -
+            two of five are no majority             | 12345   | 1:5:5:- 2:5:5:-             | none           | 5
+            of a broken link, the higher end goes   | 123     | 1:-:-:- 2:3:3:- 3:2:2:-     | BROKEN_LINK 3  | 3
+            not while the link is only late         | 123     | 1:-:-:- 2:3:-:- 3:2:-:-     | none           | 3
+            of two links, the common end goes       | 12345   | 1:-:-:- 2:34:34:- 3:2:2:- 4:2:2:- | BROKEN_LINK 2 | 2
+            unrelated links exclude nobody          | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:5:5:- 5:4:4:- | none | 2345
+            a majority excludes a stalling node     | 123     | 1:-:-:3 2:-:-:3             | STALLING 3     | -
+            not if several stall                    | 12345   | 1:-:-:45 2:-:-:5 3:-:-:5    | none           | -
+            not if the rest would be too few        | 123     | 1:2:-:3 2:-:-:3             | none           | 2
+            """)
+    void shouldBlameOnlyWhomEnoughNodesBlame(
+            final String name,
+            final String members,
+            final String given,
+            final String verdict,
+            final String unpromised) {
+        final TreeMap<NodeId, Pulse.Suspects> reports = new TreeMap<>();
+        for (final String report : given.split(" ")) {
+            final String[] parts = report.split(":");
+            reports.put(
+                    nodes(parts[0]).lowest(), new Pulse.Suspects(nodes(parts[1]), nodes(parts[2]), nodes(parts[3])));
+        }
+        final Pulse.Suspects own = reports.remove(NodeId.of(1));
+
+        final Accusations accusations = new Accusations(NodeId.of(1), nodes(members), own, reports);
+
+        assertThat(accusations
+                        .verdict(rule(nodes(members)), true)
+                        .map(each -> each.cause() + " " + digits(each.nodes()))
+                        .orElse("none"))
+                .isEqualTo(verdict);
+        assertThat(digits(accusations.doomed(true))).isEqualTo(unpromised);
+    }
+}
