@@ -8,6 +8,7 @@ import io.totemic.Quorum;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
+import io.totemic.protocol.LeaseValue;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
@@ -46,8 +47,7 @@ final class PlayedQuorum implements Quorum {
             contributions.put(node, contribution(node.equals(SELF) ? tally : new RingTally(settings(node))));
         }
         tally.onSynchronised(contributions, new Effects<>());
-        lease.quorate(true);
-        lease.renewUntil(250_000_000);
+        lease.publish(new LeaseValue(LeaseValue.NONE.basis(), true, 250_000_000));
     }
 
     private static VoteQuorumSettings settings(final NodeId node) {

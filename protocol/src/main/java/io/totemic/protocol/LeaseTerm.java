@@ -5,13 +5,12 @@
 package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The writable side of a {@link QuorumLease}: the token holder reports tokens, and votequorum what they and the
- * promises of other nodes are worth. Written by the ring loop, read by any thread.
+ * Connects a {@link QuorumLease} with the lease protocol. It passes the times of tokens to the protocol without a
+ * message, and holds the {@link LeaseValue} that the protocol has published last. It decides nothing. Written by the
+ * ring loop, read by any thread.
  */
 @InternalApi
 public final class LeaseTerm {
@@ -36,27 +35,24 @@ public final class LeaseTerm {
      */
     public record Takeover(long atNs, long delayNs) {}
 
+    /** Receives what the token holder and the sync barrier report. */
+    public interface TokenListener {
+
+        /** The last two tokens of this ring arrived at these times. */
+        void onTokens(RingId ring, long sinceNs, long lastNs);
+
+        /** The token timeout of this node, and the shortest time that a member promises with each token. */
+        void onTimeouts(long tokenNs, long promisedNs);
+    }
+
     private final LongSupplier nowNs;
     private final boolean isFenced;
     private final Observer observer;
     private final QuorumLease lease = new QuorumLease(this);
-    private long tokenSinceNs = PAST_NS;
-    private long lastTokenNs = PAST_NS;
-    private long tokenTermNs;
-    private long limitNs = Long.MAX_VALUE;
-    private boolean areTokensCounted;
-    private long tokensUntilNs = PAST_NS;
-    private long echoesUntilNs = PAST_NS;
-    private RingId primaryRing;
-    private long silenceNs;
-    private volatile RingId installed;
-    private volatile long untilNs = PAST_NS;
-    private volatile boolean isQuorate;
-    private volatile long notBeforeNs = PAST_NS;
-    private volatile RingId ring;
-    private volatile RingId promisedRing;
-    private volatile Optional<Takeover> takeover = Optional.empty();
-    private volatile PrimaryRule rule = PrimaryRule.QUORATE;
+    private TokenListener listener;
+    private long tokenNs;
+    private long promisedNs = Long.MAX_VALUE;
+    private volatile LeaseValue value = LeaseValue.NONE;
 
     /**
      * A lease that is not held.
@@ -93,156 +89,65 @@ public final class LeaseTerm {
         return nowNs.getAsLong();
     }
 
-    boolean isHeld() {
-        // In the reverse order of writing, and the clock last: the reader may be paused anywhere.
-        final long endNs = untilNs;
-        final boolean isInForce = isQuorate;
-        final long startNs = notBeforeNs;
-        final long atNs = nowNs.getAsLong();
-        return isInForce && atNs < endNs && atNs >= startNs;
+    /** The value that was published last. */
+    public LeaseValue value() {
+        return value;
     }
 
-    boolean isHeldOn(final RingId expected) {
-        // The ring is written before the lease begins, so it is read after.
-        return isHeld() && expected.equals(ring);
+    /** Replaces the value. Only the lease protocol calls this. */
+    public void publish(final LeaseValue next) {
+        value = next;
+        observer.leased(
+                next.basis().primary(), next.basis().notBeforeNs(), next.isInForce() ? next.untilNs() : PAST_NS);
     }
 
-    boolean isPromisedOn(final RingId expected) {
-        return expected.equals(promisedRing) && isHeld() && expected.equals(installed);
+    /** Sets the lease protocol, which learns the timeouts at once. */
+    public void listen(final TokenListener newListener) {
+        listener = newListener;
+        tellTimeouts();
     }
-
-    Duration remaining() {
-        return isHeld() ? until(untilNs) : Duration.ZERO;
-    }
-
-    Duration untilStart() {
-        return until(notBeforeNs);
-    }
-
-    Optional<Takeover> takeover() {
-        return takeover;
-    }
-
-    PrimaryRule rule() {
-        return rule;
-    }
-
-    /** For how long no other part can be quorate without this node, even if its ring has ended. */
-    public Duration remainingAfterRing() {
-        return untilStart().isZero() ? until(untilNs) : Duration.ZERO;
-    }
-
-    private Duration until(final long endNs) {
-        final long atNs = nowNs.getAsLong();
-        return endNs <= atNs ? Duration.ZERO : Duration.ofNanos(endNs - atNs);
-    }
-
-    // Called by the token holder and the sync barrier.
 
     /**
-     * The last two tokens of this ring arrived at these times.
+     * From the token holder: the last two tokens of this ring arrived at these times.
      *
-     * @param tokenRing null while there is no ring
-     * @param tokenNs the token timeout
+     * @param ring null while there is no ring
+     * @param newTokenNs the token timeout
      */
-    public void rotated(final RingId tokenRing, final long sinceNs, final long lastNs, final long tokenNs) {
-        tokenTermNs = tokenNs;
-        if (lastNs != lastTokenNs && tokenRing != null && tokenRing.equals(installed)) {
-            tokenSinceNs = sinceNs;
-            lastTokenNs = lastNs;
-            countTokens(areTokensCounted);
+    public void rotated(final RingId ring, final long sinceNs, final long lastNs, final long newTokenNs) {
+        if (newTokenNs != tokenNs) {
+            tokenNs = newTokenNs;
+            tellTimeouts();
+        }
+        if (ring != null && listener != null) {
+            listener.onTokens(ring, sinceNs, lastNs);
         }
     }
 
-    /** This is the shortest time that a member promises with each token. */
+    /** From the sync barrier: this is the shortest time that a member promises with each token. */
     public void limit(final long consensusNs) {
-        final boolean isShorter = reliablePartNs(consensusNs) < limitNs;
-        limitNs = reliablePartNs(consensusNs);
-        if (isShorter && tokenSinceNs != PAST_NS) {
-            tokensUntilNs = Math.min(tokensUntilNs, tokenSinceNs + limitNs);
-            update();
+        promisedNs = consensusNs;
+        tellTimeouts();
+    }
+
+    private void tellTimeouts() {
+        if (listener != null) {
+            listener.onTimeouts(tokenNs, promisedNs);
         }
     }
 
-    /** How long the lease lasts after the last token but one. */
+    /** How long tokens give a lease for, with these timeouts, counted from the last token but one. */
+    public static long termNs(final long tokenNs, final long promisedNs) {
+        return Math.min(tokenNs, reliablePartNs(promisedNs));
+    }
+
+    /** The same with the timeouts that were reported last. */
     public long termNs() {
-        return Math.min(tokenTermNs, limitNs);
-    }
-
-    // Called by votequorum.
-
-    /** Only tokens of this ring are noted from now on, and they do not count yet. */
-    public void installed(final RingId newRing) {
-        installed = newRing;
-        tokenSinceNs = PAST_NS;
-        lastTokenNs = PAST_NS;
-        countTokens(false);
-    }
-
-    /** The members of this ring may serve: what was granted on another one must be confirmed. */
-    public void synchronised(final RingId newRing) {
-        ring = newRing;
-    }
-
-    /** The ring excludes nodes after this silence; 0 if it does not. */
-    public void silenceNs(final long newSilenceNs) {
-        silenceNs = newSilenceNs;
+        return termNs(tokenNs, promisedNs);
     }
 
     /** After a pause of this length, the ring has gone on without this node. */
     public long toleratedPauseNs() {
-        return silenceNs > 0 ? silenceNs : tokenTermNs;
-    }
-
-    /** When the last token of the installed ring arrived. */
-    public long lastTokenNs() {
-        return lastTokenNs;
-    }
-
-    /** Until when tokens alone give a lease. */
-    public long tokensUntilNs() {
-        return tokensUntilNs;
-    }
-
-    /** Votes are counted by this rule. */
-    public void countedBy(final PrimaryRule newRule) {
-        rule = newRule;
-    }
-
-    /**
-     * This ring is primary. Called before its tokens or echoes count.
-     *
-     * @param startNs its lease begins no sooner
-     * @param newTakeover empty unless all members make promises
-     */
-    public void primary(final RingId newRing, final long startNs, final Optional<Takeover> newTakeover) {
-        primaryRing = newRing;
-        notBeforeNs = startNs;
-        takeover = newTakeover;
-        promisedRing = newTakeover.isPresent() ? newRing : null;
-    }
-
-    /** Whether tokens of the installed ring renew the lease. */
-    public void countTokens(final boolean areCounted) {
-        areTokensCounted = areCounted;
-        tokensUntilNs = areCounted && tokenSinceNs != PAST_NS ? tokenSinceNs + termNs() : PAST_NS;
-        update();
-    }
-
-    /** Whether the lease is held while its time lasts. */
-    public void quorate(final boolean isNowQuorate) {
-        isQuorate = isNowQuorate;
-        update();
-    }
-
-    /** Without tokens, the lease ends at this time. */
-    public void renewUntil(final long newUntilNs) {
-        echoesUntilNs = newUntilNs;
-        update();
-    }
-
-    private void update() {
-        untilNs = Math.max(tokensUntilNs, echoesUntilNs);
-        observer.leased(primaryRing, notBeforeNs, isQuorate ? untilNs : PAST_NS);
+        final long silenceNs = value.basis().silenceNs();
+        return silenceNs > 0 ? silenceNs : tokenNs;
     }
 }

@@ -50,42 +50,52 @@ public final class QuorumLease {
      * after it.
      */
     public boolean isHeld() {
-        return term.isHeld();
+        // The value is read before the clock, because the reader may be paused in between.
+        return term.value().isHeldAt(term.nowNs());
     }
 
     /** For how long the lease is held if it is not renewed; zero if it is not held. */
     public Duration remaining() {
-        return term.remaining();
+        final LeaseValue value = term.value();
+        final long nowNs = term.nowNs();
+        return value.isHeldAt(nowNs) ? value.protectionAt(nowNs) : Duration.ZERO;
     }
 
     /** Whether the lease is held, and this is its ring: what was granted on another ring may have passed on since. */
     @InternalApi
     public boolean isHeldOn(final RingId ring) {
-        return term.isHeldOn(ring);
+        final LeaseValue value = term.value();
+        return value.isHeldAt(term.nowNs()) && ring.equals(value.basis().synchronised());
     }
 
     /** For how long the lease of the current ring still waits for those of earlier rings to end. */
     @InternalApi
     public Duration untilStart() {
-        return term.untilStart();
+        final long startNs = term.value().basis().notBeforeNs();
+        final long nowNs = term.nowNs();
+        return startNs <= nowNs ? Duration.ZERO : Duration.ofNanos(startNs - nowNs);
     }
 
     /** Whether this is the latest ring of this node, and promises keep the others from continuing without this node. */
     @InternalApi
     public boolean isPromisedOn(final RingId ring) {
-        return term.isPromisedOn(ring);
+        final LeaseValue value = term.value();
+        // A ring that was installed while the reader was paused must be noticed.
+        return value.isPromisedOn(ring)
+                && value.isHeldAt(term.nowNs())
+                && term.value().isPromisedOn(ring);
     }
 
     /** When locks of lost nodes may be granted; empty if a member of the last primary ring makes no promises. */
     @InternalApi
     public Optional<LeaseTerm.Takeover> takeover() {
-        return term.takeover();
+        return term.value().basis().takeover();
     }
 
     /** Which rings have a lease. */
     @InternalApi
     public PrimaryRule primaryRule() {
-        return term.rule();
+        return term.value().basis().rule();
     }
 
     /** The clock by which the lease ends: that of its node, which is virtual in a simulation. */
@@ -103,7 +113,8 @@ public final class QuorumLease {
     @Deprecated
     public void verdict(final boolean isNowQuorate) {
         requireNoNode();
-        term.quorate(isNowQuorate);
+        term.publish(new LeaseValue(
+                LeaseValue.NONE.basis(), isNowQuorate, term.value().untilNs()));
     }
 
     /**
@@ -115,7 +126,7 @@ public final class QuorumLease {
     @Deprecated
     public void until(final long newUntilNs) {
         requireNoNode();
-        term.renewUntil(newUntilNs);
+        term.publish(new LeaseValue(LeaseValue.NONE.basis(), term.value().isInForce(), newUntilNs));
     }
 
     private void requireNoNode() {

@@ -4,69 +4,51 @@
  */
 package io.totemic.quorum.lease;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.QuorumStatus;
-import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
 import io.totemic.quorum.core.LeaseStart;
-import io.totemic.quorum.core.RingContinuity;
 import io.totemic.quorum.core.RingTally;
-import io.totemic.quorum.lease.core.LeaseSettings;
-import io.totemic.quorum.lease.core.LongestPromise;
-import io.totemic.quorum.lease.core.PrimaryRing;
-import io.totemic.quorum.lease.core.PulseEffect;
+import io.totemic.quorum.lease.core.Lease;
+import io.totemic.quorum.lease.core.LeaseEffect;
 import io.totemic.quorum.lease.core.Pulses;
-import io.totemic.quorum.lease.core.Terms;
+import io.totemic.quorum.silence.core.FailureDetector;
+import io.totemic.quorum.silence.core.SilenceEffect;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.core.ServiceId;
 import io.totemic.totem.link.PeerSignal;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.slf4j.Logger;
 
 /**
- * Keeps the quorum lease of one node, and its promises to others. It is a part of the votequorum actor, because the
- * lease must change before anybody hears of a quorum decision. Its core is {@link Pulses}.
+ * Runs the {@link Lease}, its {@link Pulses} and the {@link FailureDetector} of one node: passes inputs to these cores,
+ * applies their effects, and publishes the value of the lease. It is a part of the votequorum actor, because the lease
+ * must change before anybody hears of a quorum decision.
  */
 public final class LeaseKeeper {
-
-    private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
 
     private final LeaseEnvironment environment;
     private final LeaseTerm term;
     private final RingTime time;
     private final ActorRef<LeaseCommand> self;
+    private final Lease lease;
+    private final FailureDetector detector;
     private final Pulses pulses;
-    private final LongestPromise longest;
-    private final LeaseStart start = new LeaseStart();
-    private final RingContinuity continuity = new RingContinuity();
-    private final Effects<PulseEffect> effects = new Effects<>();
-    private final TreeMap<NodeId, Terms> terms = new TreeMap<>();
-    private LeaseSettings settings;
+    private final LeaseLog log = new LeaseLog();
+    private final Effects<LeaseEffect> effects = new Effects<>();
+    private final Effects<Pulses.Send> sends = new Effects<>();
+    private final Effects<SilenceEffect> verdicts = new Effects<>();
     private Optional<BarrierCommand> announcement = Optional.empty();
-    private RingId ringId;
-    private Optional<byte[]> votes = Optional.empty();
-    private long synchronisedNs;
-    private long takeoverNs = LeaseTerm.PAST_NS;
-    private boolean hasEnded;
-    private boolean wasFragile;
-    private boolean wasWaitLong;
-    private NodeSet loggedExclusions = NodeSet.EMPTY;
-    private long loggedSilenceNs = -1;
 
     /** The keeper of a node that starts. */
     public LeaseKeeper(final LeaseEnvironment environment, final RingTime time, final ActorRef<LeaseCommand> self) {
@@ -74,18 +56,37 @@ public final class LeaseKeeper {
         this.time = time;
         this.self = self;
         term = environment.term();
-        settings = environment.settings();
-        final long storedNs = environment.store().load();
-        longest = new LongestPromise(storedNs, settings.consensusNs(), time.nowNs());
-        // The file may have been lost, or a build without it may have run in between.
-        final long forgottenNs = Math.max(storedNs, settings.consensusNs());
-        pulses = new Pulses(settings, environment.life(), environment.lifeOf(), time.nowNs() + forgottenNs);
+        lease = new Lease(environment.settings(), environment.store().load(), environment.lifeOf(), time.nowNs());
+        detector = new FailureDetector(environment.settings().self(), environment.lifeOf());
+        pulses = new Pulses(environment.life(), lease, detector);
+        term.listen(new TokenTimes());
+    }
+
+    /** Renews the lease with each token. The token holder runs on the same thread. */
+    private final class TokenTimes implements LeaseTerm.TokenListener {
+        @Override
+        public void onTokens(final RingId ring, final long sinceNs, final long lastNs) {
+            lease.onTokens(ring, sinceNs, lastNs);
+            publishEnd();
+        }
+
+        @Override
+        public void onTimeouts(final long tokenNs, final long promisedNs) {
+            lease.onTimeouts(tokenNs, promisedNs);
+            publishEnd();
+        }
+
+        private void publishEnd() {
+            if (lease.untilNs() != term.value().untilNs()) {
+                publish();
+            }
+        }
     }
 
     /** Handles a message from the link. */
     public void onSignal(final PeerSignal signal) {
         if (signal instanceof PeerSignal.PulseReceived received) {
-            pulses.onPulse(received.pulse(), time.nowNs(), effects);
+            pulses.onPulse(received.pulse(), time.nowNs(), sends);
         } else if (signal instanceof PeerSignal.LifeEnded ended) {
             pulses.onEnded(ended.life());
         }
@@ -94,140 +95,76 @@ public final class LeaseKeeper {
     /** Handles a message from the node. */
     public void onCommand(final LeaseCommand command) {
         if (command instanceof LeaseCommand.SettingsChanged changed) {
-            settings = changed.settings();
             announcement = changed.announcement().or(() -> announcement);
-            longest.onConsensus(settings.consensusNs(), time.nowNs());
+            lease.onSettings(changed.settings(), time.nowNs());
         } else if (command instanceof LeaseCommand.Readmit) {
-            pulses.onReadmit(time.nowNs());
+            detector.onReadmit(time.nowNs());
         } else {
-            longest.onWritten();
+            lease.onStored();
         }
     }
 
     /** GATHER was entered. */
     public void onSuspended() {
-        pulses.onSuspended();
-        votes = Optional.empty();
+        lease.onSuspended();
     }
 
     /** These nodes did not come along when the ring changed. */
     public void onLeft(final NodeSet left) {
-        continuity.onLeft(left);
-        start.onLeft(left, time.nowNs());
+        lease.onLeft(left, time.nowNs());
     }
 
     /** A ring is installed. Returns whether holders of locks may continue on it. */
     public boolean onInstalled(final RegularConfiguration ring) {
-        final boolean hadLease = !remaining().isZero();
-        ringId = ring.ringId();
-        votes = Optional.empty();
-        loggedExclusions = NodeSet.EMPTY;
-        noteTokens();
-        final NodeSet restarted = pulses.onInstalled(ring, term.lastTokenNs(), time.nowNs());
-        term.renewUntil(pulses.leaseUntilNs());
-        term.installed(ringId);
-        // A process that was away may bring a state in which the holders here have lost. A new process has none.
-        final boolean haveStayed =
-                continuity.haveStayed(pulses.hasPromisedLease() ? ring.joined().minus(restarted) : ring.joined());
-        if (hadLease && !haveStayed) {
-            takeoverNs = Math.max(takeoverNs, time.nowNs() + pulses.marginNs());
+        final boolean mayContinue = lease.onInstalled(ring, time.nowNs());
+        if (ring.capabilities().has(Capability.PULSES)) {
+            detector.onInstalled(ring, time.nowNs());
         }
-        return haveStayed && !remaining().isZero();
+        log.ringInstalled();
+        publish();
+        return mayContinue;
     }
 
     /** The vote count has its contribution, which {@link #advance} passes on when no promise stands against it. */
     public void contribute(final byte[] contribution) {
-        votes = Optional.of(contribution);
+        lease.onVotes(contribution);
     }
 
     /** All members have contributed. Returns what they have said about votes. */
     public SortedMap<NodeId, byte[]> onSynchronised(final SortedMap<NodeId, byte[]> contributions) {
-        final TreeMap<NodeId, byte[]> said = new TreeMap<>(contributions);
-        terms.clear();
-        if (pulses.hasPromises()) {
-            contributions.forEach((member, bytes) -> Terms.of(bytes).ifPresent(read -> terms.put(member, read)));
-            said.replaceAll((member, bytes) -> Terms.votesOf(bytes));
-        }
-        synchronisedNs = time.nowNs();
-        term.synchronised(ringId);
-        pulses.onSynchronised(terms, synchronisedNs);
-        term.silenceNs(pulses.silenceNs());
+        final SortedMap<NodeId, byte[]> votes = lease.onSynchronised(contributions, time.nowNs());
+        publish();
         if (contributions.size() > 1) {
-            logSilence();
+            log.silence(lease.settings().silenceNs(), silenceNs());
         }
-        return said;
+        return votes;
     }
 
     /** Subscribers are about to receive this status of the vote count. Returns whether its ring is primary. */
     public boolean onStatus(final QuorumStatus status, final RingTally count) {
+        final long nowNs = time.nowNs();
         final PrimaryRule rule = LeaseStart.ruleOf(
                 count.countedBy(), term.isFenced(), status.device().votes());
-        final boolean isPrimary = rule.isPrimary(status.members(), status.verdict());
-        term.countedBy(rule);
-        if (status.verdict().state() == QuorumVerdict.State.PENDING) {
-            term.quorate(pulses.hasPromisedLease());
-            return false;
-        }
-        continuity.onVerdict();
-        if (isPrimary && !hasEnded && status.ringId() != null) {
-            begin(status, rule, count);
-        } else {
-            drop();
+        final boolean isMajorityEnough = isMajorityEnough(count);
+        final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
+        publish();
+        if (isPrimary && term.value().isInForce()) {
+            log.begun(
+                    term.value()
+                            .basis()
+                            .takeover()
+                            .map(each -> Math.max(each.atNs(), nowNs) - nowNs)
+                            .orElse(0L),
+                    lease.settings(),
+                    lease.isWatching() && count.settledCount().isPresent() && !isMajorityEnough);
         }
         return isPrimary;
-    }
-
-    private void begin(final QuorumStatus status, final PrimaryRule rule, final RingTally count) {
-        final long nowNs = time.nowNs();
-        final long startNs = start.onPrimary(status, rule, endsNs(status.members(), Terms::forgottenNs), nowNs);
-        terms.values().forEach(each -> takeoverNs = Math.max(takeoverNs, synchronisedNs + each.takeoverNs()));
-        // This ring takes the locks from absent nodes. If they return, their holders still need their time.
-        takeoverNs =
-                Math.max(takeoverNs, start.promisesKnownNs(rule, endsNs(status.members(), Terms::forgottenHoldersNs)));
-        warnOfLongWait(nowNs);
-        final LeaseTerm.Takeover takeover =
-                new LeaseTerm.Takeover(takeoverNs, pulses.isWatching() ? pulses.silenceNs() + pulses.marginNs() : 0);
-        term.primary(ringId, startNs, pulses.hasPromises() ? Optional.of(takeover) : Optional.empty());
-        pulses.onPrimary(
-                new PrimaryRing(ringId, status.members(), rule, pulses.hasPromises(), isMajorityEnough(count)), nowNs);
-        term.countTokens(!pulses.isWatching());
-        term.renewUntil(pulses.leaseUntilNs());
-        term.quorate(true);
-        final boolean isFragile = pulses.isWatching() && count.settledCount().isPresent() && !isMajorityEnough(count);
-        if (isFragile && !wasFragile) {
-            QUORUM.warn("With these votes and quorum options the lease needs all members: if one is silent for"
-                    + " totemic.silence, the holders of locks on all are suspended");
-        }
-        wasFragile = isFragile;
-    }
-
-    private void warnOfLongWait(final long nowNs) {
-        final boolean isLong = takeoverNs > nowNs + 2 * (settings.tokenNs() + settings.marginNs());
-        if (isLong && !wasWaitLong) {
-            QUORUM.warn(
-                    "Locks wait for {} ms: a member has had longer timeouts, on which an absent node may still rely"
-                            + " (file promise_N in its state directory)",
-                    millis(takeoverNs - nowNs));
-        }
-        wasWaitLong = isLong;
-    }
-
-    private Map<NodeId, Long> endsNs(final NodeSet members, final ToLongFunction<Terms> restNs) {
-        final Map<NodeId, Long> ends = new TreeMap<>();
-        for (final NodeId member : members) {
-            // Without terms it is not known when a member has started.
-            ends.put(
-                    member,
-                    synchronisedNs
-                            + (terms.containsKey(member) ? restNs.applyAsLong(terms.get(member)) : term.termNs()));
-        }
-        return ends;
     }
 
     /** The vote count has handled messages, perhaps without telling anybody. */
     public void onCounted(final RingTally count) {
         if (!isMajorityEnough(count)) {
-            pulses.onVotesInDoubt();
+            lease.onVotesInDoubt();
         }
     }
 
@@ -240,104 +177,63 @@ public final class LeaseKeeper {
 
     /** The node leaves or has failed, which frees the others from their promises. */
     public void end() {
-        hasEnded = true;
-        drop();
-    }
-
-    private void drop() {
-        term.quorate(false);
-        pulses.onNotPrimary();
-        term.countTokens(false);
-        term.renewUntil(LeaseTerm.PAST_NS);
+        lease.end();
+        publish();
     }
 
     /** For how long no other part can be primary without this node, unless the lease is renewed. */
     public Duration remaining() {
-        return term.remainingAfterRing();
+        return term.value().protectionAt(time.nowNs());
     }
 
     /** Does what is due; called after each input. Returns when to call it again. */
     public long advance(final ActorRef<BarrierCommand> barrier) {
         final long nowNs = time.nowNs();
-        if (nowNs >= longest.writeAtNs()) {
-            environment.store().store(longest.beginWrite(), () -> self.tell(new LeaseCommand.Stored()));
-        }
-        if (longest.isStored()) {
-            pulses.onSettings(settings);
+        lease.advance(nowNs, effects);
+        publish();
+        effects.drainTo(this::apply, barrier);
+        final long pulseNs = pulses.onTime(nowNs, sends, verdicts);
+        sends.drainTo(
+                send -> send.targets().forEach(target -> environment.pulses().accept(target, send.pulse())));
+        verdicts.drainTo(this::apply);
+        final long leaseNs = lease.checkLapse(nowNs, effects);
+        effects.drainTo(this::apply, barrier);
+        return Math.min(pulseNs, leaseNs);
+    }
+
+    private void publish() {
+        term.publish(lease.value());
+    }
+
+    private void apply(final LeaseEffect effect, final ActorRef<BarrierCommand> barrier) {
+        if (effect instanceof LeaseEffect.Store store) {
+            environment.store().store(store.promiseNs(), () -> self.tell(new LeaseCommand.Stored()));
+        } else if (effect instanceof LeaseEffect.AnnounceTimers) {
             announcement.ifPresent(barrier::tell);
             announcement = Optional.empty();
-            if (votes.isPresent() && !pulses.isBound(nowNs)) {
-                final Terms own = pulses.onContributing(takeoverNs, nowNs);
-                barrier.tell(new BarrierCommand.Contribute(
-                        ringId, ServiceId.VOTEQUORUM, pulses.hasPromises() ? own.before(votes.get()) : votes.get()));
-                votes = Optional.empty();
+        } else if (effect instanceof LeaseEffect.Contribute own) {
+            barrier.tell(new BarrierCommand.Contribute(own.ringId(), ServiceId.VOTEQUORUM, own.contribution()));
+        } else if (effect instanceof LeaseEffect.Regroup regroup) {
+            if (regroup.hasRunOut() && lease.isWatching()) {
+                log.runOut(silenceNs());
             }
+            environment.membership().tell(new MembershipActor.LeaseEnded(regroup.ringId()));
         }
-        noteTokens();
-        final long nextNs = pulses.onTime(nowNs, effects);
-        term.renewUntil(pulses.leaseUntilNs());
-        effects.drainTo(this::apply);
-        return Math.min(nextNs, longest.writeAtNs());
     }
 
-    private void noteTokens() {
-        pulses.onTokens(term.tokensUntilNs(), term.termNs());
-    }
-
-    private void apply(final PulseEffect effect) {
-        final ActorRef<MembershipActor.Command> membership = environment.membership();
-        if (effect instanceof PulseEffect.Send send) {
-            send.targets().forEach(target -> environment.pulses().accept(target, send.pulse()));
-        } else if (effect instanceof PulseEffect.Exclude exclude) {
-            log(exclude);
-            membership.tell(new MembershipActor.NodesSilent(exclude.nodes()));
-        } else if (effect instanceof PulseEffect.KeepOut keepOut) {
-            membership.tell(new MembershipActor.KeepOut(keepOut.nodes()));
-        } else if (effect instanceof PulseEffect.Banned banned) {
-            QUORUM.warn(
-                    "Node {} stalls again and again, and stays out of the ring for {} ms",
-                    banned.node(),
-                    millis(banned.holdNs()));
+    private void apply(final SilenceEffect effect) {
+        if (effect instanceof SilenceEffect.Exclude exclude) {
+            log.excluded(exclude, silenceNs());
+            environment.membership().tell(new MembershipActor.NodesSilent(exclude.nodes()));
+        } else if (effect instanceof SilenceEffect.KeepOut keepOut) {
+            environment.membership().tell(new MembershipActor.KeepOut(keepOut.nodes()));
+        } else if (effect instanceof SilenceEffect.Banned banned) {
+            log.banned(banned);
             environment.probe().quarantined(banned.node(), banned.holdNs());
-        } else if (effect instanceof PulseEffect.Regroup regroup) {
-            if (pulses.isWatching() && pulses.leaseUntilNs() <= time.nowNs()) {
-                QUORUM.warn(
-                        "The quorum lease has run out: this node stood still, or too few nodes answer"
-                                + " (totemic.silence is {} ms)",
-                        millis(pulses.silenceNs()));
-            }
-            membership.tell(new MembershipActor.LeaseEnded(regroup.ringId()));
         }
     }
 
-    private void log(final PulseEffect.Exclude exclude) {
-        for (final NodeId node : exclude.nodes().minus(loggedExclusions)) {
-            final String cause =
-                    switch (exclude.cause()) {
-                        case SILENT -> "it does not answer";
-                        case BROKEN_LINK -> "it and another member do not reach each other";
-                        case STALLING -> "it stalls again and again";
-                    };
-            QUORUM.warn("Node {} is excluded: {} (totemic.silence is {} ms)", node, cause, millis(pulses.silenceNs()));
-        }
-        loggedExclusions = loggedExclusions.plus(exclude.nodes());
-    }
-
-    private void logSilence() {
-        if (settings.silenceNs() == 0) {
-            loggedSilenceNs = -1;
-        } else if (pulses.silenceNs() != loggedSilenceNs) {
-            loggedSilenceNs = pulses.silenceNs();
-            if (pulses.isWatching()) {
-                QUORUM.info("Nodes are excluded after {} ms of silence", millis(loggedSilenceNs));
-            } else {
-                QUORUM.warn("totemic.silence is not in force: a member has not set it, has shorter timeouts, or"
-                        + " runs a build without it");
-            }
-        }
-    }
-
-    private static long millis(final long ns) {
-        return TimeUnit.NANOSECONDS.toMillis(ns);
+    private long silenceNs() {
+        return term.value().basis().silenceNs();
     }
 }

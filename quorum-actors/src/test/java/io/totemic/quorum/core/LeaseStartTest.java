@@ -25,14 +25,14 @@ class LeaseStartTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                           | roster | lease before | members | begins
-            nobody is absent, so nobody relies on a promise  | 123    | -            | 123     | -
-            both members may have promised the absent node   | 123    | -            | 12      | 2000
-            three of five must all know their promises       | 12345  | -            | 123     | 3000
-            of four, the first three are enough              | 12345  | -            | 1234    | 3000
-            members that shared a lease have forgotten none  | 123    | 123          | 12      | -
-            only the member that is new is waited for        | 12345  | 124          | 123     | 3000
-            without a majority, fencing vouches              | 12     | -            | 1       | -
+            # case                                          | roster | lease before | members | begins
+            nobody is absent, so nobody relies on a promise | 123    | -            | 123     | -
+            both members may have promised the absent node  | 123    | -            | 12      | 2000
+            three of five must all know their promises      | 12345  | -            | 123     | 3000
+            of four, the first three are enough             | 12345  | -            | 1234    | 3000
+            members that shared a lease have forgotten none | 123    | 123          | 12      | -
+            only the member that is new is waited for       | 12345  | 124          | 123     | 3000
+            without a majority, fencing vouches             | 12     | -            | 1       | -
             """)
     void shouldWaitUntilEachMajorityKnowsItsPromises(
             final String name, final String roster, final String before, final String members, final String begins) {

@@ -23,16 +23,16 @@ class EchoesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                   | needs    | echoes                                   | lease until
-            one echo is no majority                  | majority | 2:500:1000:8                             | -
-            nine tenths of the term, from the stamp  | majority | 2:500:1000:8 3:400:1000:4                | 1300
-            the longest promises count               | majority | 2:500:1000:8 3:400:1000:8 4:900:1000:8   | 1400
-            an old echo shortens nothing             | majority | 2:500:1000:8 3:500:1000:8 3:1:1000:8     | 1400
-            a refusal does not count                 | majority | 2:500:1000:8 3:500:0:8                   | -
-            nor does a node that was away            | majority | 2:500:1000:8 3:500:1000:12               | -
-            nor does a stamp from the future         | majority | 2:500:1000:8 3:1001:1000:8               | -
-            while votes change, three are too few    | all      | 2:5:1000:8 3:5:1000:8 4:5:1000:8         | -
-            and all four give the shortest promise   | all      | 2:9:1000:8 3:8:1000:8 4:7:1000:8 5:6:1000:8 | 906
+            # case                           | needs    | echoes                                      | lease until
+            one echo is no majority          | majority | 2:500:1000:8                                | -
+            nine tenths, from the stamp      | majority | 2:500:1000:8 3:400:1000:4                   | 1300
+            the longest promises count       | majority | 2:500:1000:8 3:400:1000:8 4:900:1000:8      | 1400
+            an old echo shortens nothing     | majority | 2:500:1000:8 3:500:1000:8 3:1:1000:8        | 1400
+            a refusal does not count         | majority | 2:500:1000:8 3:500:0:8                      | -
+            nor does a node that was away    | majority | 2:500:1000:8 3:500:1000:12                  | -
+            nor does a stamp from the future | majority | 2:500:1000:8 3:1001:1000:8                  | -
+            three are too few for all        | all      | 2:5:1000:8 3:5:1000:8 4:5:1000:8            | -
+            and the shortest of all counts   | all      | 2:9:1000:8 3:8:1000:8 4:7:1000:8 5:6:1000:8 | 906
             """)
     void shouldLastWhileEnoughPromisesDo(
             final String name, final String needs, final String given, final String until) {

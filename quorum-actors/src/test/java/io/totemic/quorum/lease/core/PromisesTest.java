@@ -23,18 +23,18 @@ class PromisesTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                              | events                 | granted | gate opens | holders stopped
-            no promise was made                 | contribute             | -       | -          | -
-            an echo binds for its term          | contribute ask         | 900     | 1000       | 2000
-            no more than consensus is granted   | contribute ask-long    | 1200    | 1300       | 6100
-            no promise before the contribution  | ask                    | 0       | -          | -
-            no promise to another process       | contribute ask-other   | 0       | -          | -
-            a token binds for consensus         | contribute token       | -       | 1400       | 1700
-            the longer notice of a peer counts  | contribute notice token| -       | 1400       | 3200
-            no token binds before contributing  | token                  | -       | -          | -
-            no token binds on a watching ring   | contribute watch token | -       | -          | 1900
-            the end of the process frees        | contribute ask end     | 900     | -          | -
-            so does hearsay of it               | contribute ask hearsay | 900     | -          | -
+            # case                             | events                  | granted | gate opens | holders stopped
+            no promise was made                | contribute              | -       | -          | -
+            an echo binds for its term         | contribute ask          | 900     | 1000       | 2000
+            no more than consensus is granted  | contribute ask-long     | 1200    | 1300       | 6100
+            no promise before the contribution | ask                     | 0       | -          | -
+            no promise to another process      | contribute ask-other    | 0       | -          | -
+            a token binds for consensus        | contribute token        | -       | 1400       | 1700
+            the longer notice of a peer counts | contribute notice token | -       | 1400       | 3200
+            no token binds before contributing | token                   | -       | -          | -
+            no token binds on a watching ring  | contribute watch token  | -       | -          | 1900
+            the end of the process frees       | contribute ask end      | 900     | -          | -
+            so does hearsay of it              | contribute ask hearsay  | 900     | -          | -
             """)
     void shouldKeepWhatItHasPromised(
             final String name, final String events, final String granted, final String kept, final String stopped) {

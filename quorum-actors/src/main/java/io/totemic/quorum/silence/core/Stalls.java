@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.lease.core;
+package io.totemic.quorum.silence.core;
 
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.lease.core;
+package io.totemic.quorum.silence.core;
 
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
@@ -22,8 +22,7 @@ import java.util.function.ToLongFunction;
  */
 final class Suspicions {
 
-    /** A term has at least so many pulses. */
-    static final int PULSES_IN_TERM = 9;
+    private static final int PULSES_IN_TERM = FailureDetector.PULSES_IN_TERM;
 
     /** Early enough for promises to have nearly ended when a node that still asks for them is excluded. */
     private static final int LATE_PULSES = 4;
@@ -159,7 +158,7 @@ final class Suspicions {
     }
 
     /** The nodes outside the ring that would stop it again. */
-    NodeSet keptOut(final Accusations now, final long nowNs, final Effects<PulseEffect> out) {
+    NodeSet keptOut(final Accusations now, final long nowNs, final Effects<SilenceEffect> out) {
         final NodeSet absent = known().minus(members);
         if (nowNs < readmittingUntilNs) {
             return absent.and(now.byAnybody(Pulse.Suspects::late));
@@ -167,7 +166,7 @@ final class Suspicions {
         for (final NodeId node : absent) {
             final long holdNs = peers.get(node).stalls.onAbsent(nowNs);
             if (holdNs > 0) {
-                out.add(new PulseEffect.Banned(node, holdNs));
+                out.add(new SilenceEffect.Banned(node, holdNs));
             }
         }
         return absent.and(now.byAnybody(Pulse.Suspects::late).plus(now.byAnybody(Pulse.Suspects::stalling)));

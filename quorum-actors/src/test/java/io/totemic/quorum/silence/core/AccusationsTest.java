@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.lease.core;
+package io.totemic.quorum.silence.core;
 
 import static io.totemic.quorum.Tables.digits;
 import static io.totemic.quorum.Tables.nodes;
@@ -20,18 +20,18 @@ class AccusationsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                  | members | reports                     | verdict        | unpromised
-            one observer is not enough              | 123     | 1:3:3:-                     | none           | 3
-            a majority excludes a silent node       | 123     | 1:3:3:- 2:3:3:-             | SILENT 3       | 3
-            but only if this node agrees            | 12345   | 1:-:-:- 2:5:5:- 3:5:5:- 4:5:5:- | none       | -
-            two of five are no majority             | 12345   | 1:5:5:- 2:5:5:-             | none           | 5
-            of a broken link, the higher end goes   | 123     | 1:-:-:- 2:3:3:- 3:2:2:-     | BROKEN_LINK 3  | 3
-            not while the link is only late         | 123     | 1:-:-:- 2:3:-:- 3:2:-:-     | none           | 3
-            of two links, the common end goes       | 12345   | 1:-:-:- 2:34:34:- 3:2:2:- 4:2:2:- | BROKEN_LINK 2 | 2
-            unrelated links exclude nobody          | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:5:5:- 5:4:4:- | none | 2345
-            a majority excludes a stalling node     | 123     | 1:-:-:3 2:-:-:3             | STALLING 3     | -
-            not if several stall                    | 12345   | 1:-:-:45 2:-:-:5 3:-:-:5    | none           | -
-            not if the rest would be too few        | 123     | 1:2:-:3 2:-:-:3             | none           | 2
+            # case                         | members | reports                                 | verdict       | refused
+            one observer is not enough     | 123     | 1:3:3:-                                 | none          | 3
+            a majority excludes            | 123     | 1:3:3:- 2:3:3:-                         | SILENT 3      | 3
+            but only if this node agrees   | 12345   | 1:-:-:- 2:5:5:- 3:5:5:- 4:5:5:-         | none          | -
+            two of five are no majority    | 12345   | 1:5:5:- 2:5:5:-                         | none          | 5
+            of a link, the higher end goes | 123     | 1:-:-:- 2:3:3:- 3:2:2:-                 | BROKEN_LINK 3 | 3
+            not if it is only late         | 123     | 1:-:-:- 2:3:-:- 3:2:-:-                 | none          | 3
+            of two, the common end goes    | 12345   | 1:-:-:- 2:34:34:- 3:2:2:- 4:2:2:-       | BROKEN_LINK 2 | 2
+            not with unrelated links       | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:5:5:- 5:4:4:- | none          | 2345
+            a majority bans a node         | 123     | 1:-:-:3 2:-:-:3                         | STALLING 3    | -
+            not if several stall           | 12345   | 1:-:-:45 2:-:-:5 3:-:-:5                | none          | -
+            not if too few remain          | 123     | 1:2:-:3 2:-:-:3                         | none          | 2
             """)
     void shouldBlameOnlyWhomEnoughNodesBlame(
             final String name,
@@ -54,6 +54,6 @@ class AccusationsTest {
                         .map(each -> each.cause() + " " + digits(each.nodes()))
                         .orElse("none"))
                 .isEqualTo(verdict);
-        assertThat(digits(accusations.doomed(true))).isEqualTo(unpromised);
+        assertThat(digits(accusations.aboutToBeExcluded(true))).isEqualTo(unpromised);
     }
 }

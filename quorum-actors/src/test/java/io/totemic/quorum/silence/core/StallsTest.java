@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.lease.core;
+package io.totemic.quorum.silence.core;
 
 import static io.totemic.quorum.Tables.MS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,12 +20,12 @@ class StallsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                | gaps | length | one every | stalling
-            gaps for a fifth of 10 s              | 7    | 300    | 1000      | true
-            gaps for less than that               | 6    | 300    | 1000      | false
-            gaps further apart                    | 20   | 300    | 2000      | false
-            two pauses, however long              | 2    | 4000   | 4500      | false
-            four long pauses                      | 4    | 1000   | 2000      | true
+            # case                   | gaps | length | one every | stalling
+            gaps for a fifth of 10 s | 7    | 300    | 1000      | true
+            gaps for less than that  | 6    | 300    | 1000      | false
+            gaps further apart       | 20   | 300    | 2000      | false
+            two pauses, however long | 2    | 4000   | 4500      | false
+            four long pauses         | 4    | 1000   | 2000      | true
             """)
     void shouldTellAHabitFromAPause(
             final String name, final int gaps, final long lengthMs, final long everyMs, final boolean isStalling) {

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.lease.core;
+package io.totemic.quorum.silence.core;
 
 import static io.totemic.quorum.Tables.MS;
 import static io.totemic.quorum.Tables.nodes;
@@ -21,15 +21,15 @@ class SuspicionsTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                   | event          | event at | look at | late  | silent
-            nothing is missing yet                   | nothing        | 0        | 399     | false | false
-            late after four ninths of the term       | nothing        | 0        | 400     | true  | false
-            silent after the term                    | nothing        | 0        | 900     | true  | true
-            an answer begins the term again          | answer         | 800      | 1199    | false | false
-            a question is no answer                  | question       | 800      | 900     | true  | true
-            nor is the answer of another process     | other answer   | 800      | 900     | true  | true
-            time in which this node stood is deducted| own pause      | 1000     | 1099    | false | false
-            a process that has ended is not missed   | end            | 100      | 2000    | false | false
+            # case                                    | event        | event at | look at | late  | silent
+            nothing is missing yet                    | nothing      | 0        | 399     | false | false
+            late after four ninths of the term        | nothing      | 0        | 400     | true  | false
+            silent after the term                     | nothing      | 0        | 900     | true  | true
+            an answer begins the term again           | answer       | 800      | 1199    | false | false
+            a question is no answer                   | question     | 800      | 900     | true  | true
+            nor is the answer of another process      | other answer | 800      | 900     | true  | true
+            time in which this node stood is deducted | own pause    | 1000     | 1099    | false | false
+            a process that has ended is not missed    | end          | 100      | 2000    | false | false
             """)
     void shouldSuspectANodeWhoseAnswersAreMissing(
             final String name,

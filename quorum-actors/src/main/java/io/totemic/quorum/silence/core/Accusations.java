@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.lease.core;
+package io.totemic.quorum.silence.core;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -23,24 +23,24 @@ import java.util.function.Function;
 record Accusations(NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<NodeId, Pulse.Suspects> reports) {
 
     /** Whom to exclude now. Those that remain are a majority. */
-    Optional<PulseEffect.Exclude> verdict(final PrimaryRule rule, final boolean mayBan) {
+    Optional<SilenceEffect.Exclude> verdict(final PrimaryRule rule, final boolean mayBan) {
         final NodeSet silent = byMajority(Pulse.Suspects::silent, rule);
         if (!silent.isEmpty()) {
-            return Optional.of(new PulseEffect.Exclude(silent, PulseEffect.Cause.SILENT));
+            return Optional.of(new SilenceEffect.Exclude(silent, SilenceEffect.Cause.SILENT));
         }
         final NodeSet end = endOfAllBrokenLinks();
         if (brokenLinks(Pulse.Suspects::silent).stream().anyMatch(end::isSubsetOf) && canSpare(end, rule)) {
-            return Optional.of(new PulseEffect.Exclude(end, PulseEffect.Cause.BROKEN_LINK));
+            return Optional.of(new SilenceEffect.Exclude(end, SilenceEffect.Cause.BROKEN_LINK));
         }
         // If several stall, or one is out already, the cause is probably common to all.
         final NodeSet stalling = byMajority(Pulse.Suspects::stalling, rule);
         return mayBan && own.stalling().size() == 1 && canSpare(stalling, rule)
-                ? Optional.of(new PulseEffect.Exclude(stalling, PulseEffect.Cause.STALLING))
+                ? Optional.of(new SilenceEffect.Exclude(stalling, SilenceEffect.Cause.STALLING))
                 : Optional.empty();
     }
 
     /** The nodes that are about to be excluded: the next ring would have to wait for any promise to them. */
-    NodeSet doomed(final boolean isWatching) {
+    NodeSet aboutToBeExcluded(final boolean isWatching) {
         final NodeSet end = isWatching ? endOfAllBrokenLinks() : NodeSet.EMPTY;
         return end.isEmpty()
                 ? brokenLinks(Pulse.Suspects::late).stream().reduce(own.late(), NodeSet::plus)

@@ -1,0 +1,91 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.lease;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.quorum.lease.core.LeaseSettings;
+import io.totemic.quorum.silence.core.SilenceEffect;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes the log lines of the lease and of the failure detector, each only when it is news. */
+final class LeaseLog {
+
+    private static final Logger QUORUM = LoggerFactory.getLogger("totemic.QUORUM");
+
+    private boolean wasFragile;
+    private boolean wasWaitLong;
+    private NodeSet loggedExclusions = NodeSet.EMPTY;
+    private long loggedSilenceNs = -1;
+
+    void ringInstalled() {
+        loggedExclusions = NodeSet.EMPTY;
+    }
+
+    /** This node wants {@code wantedNs}, and its ring has agreed on {@code silenceNs}. */
+    void silence(final long wantedNs, final long silenceNs) {
+        if (wantedNs == 0) {
+            loggedSilenceNs = -1;
+        } else if (silenceNs != loggedSilenceNs) {
+            loggedSilenceNs = silenceNs;
+            if (silenceNs > 0) {
+                QUORUM.info("Nodes are excluded after {} ms of silence", millis(silenceNs));
+            } else {
+                QUORUM.warn("totemic.silence is not in force: a member has not set it, has shorter timeouts, or"
+                        + " runs a build without it");
+            }
+        }
+    }
+
+    /** A lease has begun, and locks wait for this long. It is fragile if it needs every member. */
+    void begun(final long waitNs, final LeaseSettings settings, final boolean isFragile) {
+        final boolean isLong = waitNs > 2 * (settings.tokenNs() + settings.marginNs());
+        if (isLong && !wasWaitLong) {
+            QUORUM.warn(
+                    "Locks wait for {} ms: a member has had longer timeouts, on which an absent node may still rely"
+                            + " (file promise_N in its state directory)",
+                    millis(waitNs));
+        }
+        wasWaitLong = isLong;
+        if (isFragile && !wasFragile) {
+            QUORUM.warn("With these votes and quorum options the lease needs all members: if one is silent for"
+                    + " totemic.silence, the holders of locks on all are suspended");
+        }
+        wasFragile = isFragile;
+    }
+
+    void runOut(final long silenceNs) {
+        QUORUM.warn(
+                "The quorum lease has run out: this node stood still, or too few nodes answer"
+                        + " (totemic.silence is {} ms)",
+                millis(silenceNs));
+    }
+
+    void excluded(final SilenceEffect.Exclude exclude, final long silenceNs) {
+        final String cause =
+                switch (exclude.cause()) {
+                    case SILENT -> "it does not answer";
+                    case BROKEN_LINK -> "it and another member do not reach each other";
+                    case STALLING -> "it stalls again and again";
+                };
+        for (final NodeId node : exclude.nodes().minus(loggedExclusions)) {
+            QUORUM.warn("Node {} is excluded: {} (totemic.silence is {} ms)", node, cause, millis(silenceNs));
+        }
+        loggedExclusions = loggedExclusions.plus(exclude.nodes());
+    }
+
+    void banned(final SilenceEffect.Banned banned) {
+        QUORUM.warn(
+                "Node {} stalls again and again, and stays out of the ring for {} ms",
+                banned.node(),
+                millis(banned.holdNs()));
+    }
+
+    private static long millis(final long ns) {
+        return TimeUnit.NANOSECONDS.toMillis(ns);
+    }
+}

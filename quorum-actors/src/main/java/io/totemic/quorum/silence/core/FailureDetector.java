@@ -1,0 +1,134 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.silence.core;
+
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.RegularConfiguration;
+import io.totemic.protocol.message.Pulse;
+import java.util.function.ToLongFunction;
+
+/**
+ * Tells from pulses which members to exclude, and which absent nodes to keep out.
+ *
+ * <pre>
+ * finding       when                                          who must agree     what follows
+ * late          no answer for four ninths of the term         nobody             no more promises to it
+ * silent        no answer for the term                        a majority         excluded
+ * broken link   two members find each other silent            a third member     one of the two is excluded
+ * stalling      gaps in its pulses for a fifth of 10 s        a majority         excluded and banned
+ * </pre>
+ *
+ * <p>Not thread-safe. Source: {@code docs/decisions/0076-exclusion-by-silence.md}.
+ */
+public final class FailureDetector {
+
+    /** A term has at least so many pulses. */
+    public static final int PULSES_IN_TERM = 9;
+
+    private final ToLongFunction<NodeId> lifeOf;
+    private final Suspicions suspicions;
+    private NodeSet members = NodeSet.EMPTY;
+    private NodeSet keptOut = NodeSet.EMPTY;
+
+    /**
+     * The detector of a node that starts.
+     *
+     * @param lifeOf the epoch of the process of another node that was heard last
+     */
+    public FailureDetector(final NodeId self, final ToLongFunction<NodeId> lifeOf) {
+        this.lifeOf = lifeOf;
+        suspicions = new Suspicions(self);
+    }
+
+    /** A ring whose members all understand pulses is installed. */
+    public void onInstalled(final RegularConfiguration ring, final long nowNs) {
+        members = ring.members();
+        suspicions.onInstalled(ring, lifeOf, nowNs);
+    }
+
+    /** Sets the time after which a node is silent, and forgets the processes that have been replaced. */
+    public void refresh(final long termNs) {
+        suspicions.configure(termNs);
+        suspicions.forgetRestarted(lifeOf);
+    }
+
+    /** This node begins to ask, so no answer is missing yet. */
+    public void onAskingBegins(final long nowNs) {
+        suspicions.begin(nowNs);
+    }
+
+    /** This node itself has stood still for this long, which is not the fault of the others. */
+    public void onOwnPause(final long lengthNs, final long nowNs) {
+        suspicions.onOwnPause(lengthNs, nowNs);
+    }
+
+    /** A question has arrived, or an answer to this process. */
+    public void onPulse(final Pulse pulse, final boolean isWatching, final long nowNs) {
+        suspicions.onPulse(pulse, pulse.body() instanceof Pulse.Echo, isWatching, nowNs);
+    }
+
+    /** A process has ended or left. */
+    public void onEnded(final long life) {
+        suspicions.onEnded(life);
+    }
+
+    /** Absent nodes are needed, even if they stall. */
+    public void onReadmit(final long nowNs) {
+        suspicions.readmit(nowNs);
+    }
+
+    /**
+     * Excludes and keeps out the nodes that deserve it.
+     *
+     * @param rule says which nodes are a majority
+     * @param isDecisionPending whether the installed ring is about to become primary
+     */
+    public void judge(
+            final PrimaryRule rule,
+            final boolean isDecisionPending,
+            final long nowNs,
+            final Effects<SilenceEffect> out) {
+        final Accusations now = suspicions.accusations(nowNs);
+        now.verdict(rule, !suspicions.isReadmitting(nowNs)).ifPresent(out::add);
+        final NodeSet unfit = suspicions.keptOut(now, nowNs, out);
+        // A process that returns before the quorum decision would suspend the holders on all nodes.
+        keepOut(isDecisionPending ? unfit.plus(known().minus(members)) : unfit, out);
+    }
+
+    /** Keeps nobody out, because the ring does not watch for silence or is not primary. */
+    public void abstain(final Effects<SilenceEffect> out) {
+        keepOut(NodeSet.EMPTY, out);
+    }
+
+    private void keepOut(final NodeSet nodes, final Effects<SilenceEffect> out) {
+        if (!nodes.equals(keptOut)) {
+            keptOut = nodes;
+            out.add(new SilenceEffect.KeepOut(nodes));
+        }
+    }
+
+    /** Whether the node is about to be excluded, so that the next ring would have to wait for a promise to it. */
+    public boolean isAboutToBeExcluded(final NodeId node, final boolean isWatching, final long nowNs) {
+        return suspicions.accusations(nowNs).aboutToBeExcluded(isWatching).contains(node);
+    }
+
+    /** Whom this node suspects. */
+    public Pulse.Suspects suspects(final long nowNs) {
+        return suspicions.suspects(nowNs);
+    }
+
+    /** The nodes whose current process has been on a ring with this one. */
+    public NodeSet known() {
+        return suspicions.known();
+    }
+
+    /** When the next node becomes silent unless it answers. */
+    public long nextSilenceNs(final long nowNs) {
+        return suspicions.nextSilenceNs(nowNs);
+    }
+}
