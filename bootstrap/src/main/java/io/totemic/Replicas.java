@@ -12,11 +12,13 @@ import io.totemic.cpg.core.CpgMessage;
 import io.totemic.inspection.Content;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StateDirectory;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,8 +34,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -94,6 +98,8 @@ public final class Replicas {
         private volatile Status status;
         private volatile CaughtUp caughtUp;
         private volatile List<SickNode> sick = List.of();
+        private volatile List<SickNode> stalled = List.of();
+        private volatile Consumer<Runnable> departureDeadline = giveUp -> {};
         private volatile Optional<Boolean> isDurable = Optional.empty();
         private volatile Supplier<Content> content = Content.Opaque::new;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
@@ -112,6 +118,20 @@ public final class Replicas {
         /** Updates which nodes this replica knows to be sick. */
         public void sickNodes(final List<SickNode> now) {
             sick = List.copyOf(now);
+        }
+
+        /** Updates the finding that this replica itself does not respond; empty if it does. */
+        public void stalled(final List<SickNode> now) {
+            stalled = now;
+        }
+
+        /** Sets what runs its argument when a node that leaves has waited long enough for this replica. */
+        public void onDeparture(final Consumer<Runnable> deadline) {
+            departureDeadline = deadline;
+        }
+
+        private Status status() {
+            return stalled.isEmpty() ? status : new Status(status.group(), false, "the replica does not respond");
         }
 
         /** Notes how the replica has caught up. */
@@ -134,6 +154,7 @@ public final class Replicas {
         private CompletableFuture<?> depart() {
             final CompletableFuture<Done> gone = new CompletableFuture<>();
             replica.tell(new Depart(gone));
+            departureDeadline.accept(() -> gone.complete(Done.getInstance()));
             return CompletableFuture.anyOf(gone, closed);
         }
 
@@ -156,6 +177,8 @@ public final class Replicas {
     private volatile Supplier<PrimaryRule> primaryRule = () -> PrimaryRule.QUORATE;
     private volatile Executor snapshotThreads;
     private volatile Runnable onMissing = () -> {};
+    private volatile Consumer<RingId> onRingWanted = ring -> {};
+    private volatile Supplier<Duration> timeLimit = () -> Duration.ofSeconds(1);
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
     @InternalApi
@@ -175,6 +198,29 @@ public final class Replicas {
     @InternalApi
     public void primaryRule(final Supplier<PrimaryRule> current) {
         primaryRule = current;
+    }
+
+    /** Sets what ends a ring, so that its members form the next one. */
+    @InternalApi
+    public void onRingWanted(final Consumer<RingId> renewal) {
+        onRingWanted = renewal;
+    }
+
+    /** Called by a replica that cannot continue on this ring, but could on the next one. */
+    @InternalApi
+    public void renewRing(final RingId ring) {
+        onRingWanted.accept(ring);
+    }
+
+    @InternalApi
+    public void timeLimit(final Supplier<Duration> current) {
+        timeLimit = current;
+    }
+
+    /** How long a replica may keep others waiting: {@code totemic.silence} if that is set, else {@code consensus}. */
+    @InternalApi
+    public Duration timeLimit() {
+        return timeLimit.get();
     }
 
     /** Which rings are primary. Known when the node has started. */
@@ -207,7 +253,7 @@ public final class Replicas {
         final Set<String> absent = new TreeSet<>(expected);
         absent.addAll(failures.keySet());
         final List<Status> all = new ArrayList<>();
-        registrations.values().forEach(registration -> all.add(registration.status));
+        registrations.values().forEach(registration -> all.add(registration.status()));
         all.forEach(status -> absent.remove(status.group()));
         absent.forEach(group ->
                 all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
@@ -222,7 +268,7 @@ public final class Replicas {
                 all.put(status.group(), new Inspection(status, Optional.empty(), new Content.Opaque())));
         oldestByGroup()
                 .forEach((group, each) ->
-                        all.put(group, new Inspection(each.status, each.isDurable, each.content.get())));
+                        all.put(group, new Inspection(each.status(), each.isDurable, each.content.get())));
         return List.copyOf(all.values());
     }
 
@@ -248,7 +294,7 @@ public final class Replicas {
     @InternalApi
     public List<SickNode> sickNodes() {
         return registrations.values().stream()
-                .flatMap(registration -> registration.sick.stream())
+                .flatMap(registration -> Stream.concat(registration.sick.stream(), registration.stalled.stream()))
                 .distinct()
                 .sorted(Comparator.comparing(SickNode::node).thenComparing(SickNode::symptom))
                 .toList();

@@ -48,7 +48,7 @@ public final class JournalProbe implements RingProbe {
             case START -> "this node has started";
             case LEAVE -> "a node has left in an orderly way";
             case NODE_SILENT -> "a node does not answer";
-            case LEASE_ENDED -> "the quorum lease has ended, or its term has changed";
+            case LEASE_ENDED -> "the quorum lease has ended, or its term or a replica needs a new ring";
             case NODE_ENDED -> "the process of a node has ended";
             case TOKEN_LOST -> "the token was lost";
             case FAILED_TO_RECEIVE -> "this node fails to receive messages";

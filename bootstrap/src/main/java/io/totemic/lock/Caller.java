@@ -12,6 +12,7 @@ import io.totemic.lock.LockTable.Reason;
 import io.totemic.lock.LockTable.Withdraw;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
+import io.totemic.replicated.Absences;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -31,10 +32,11 @@ final class Caller {
      * What a table has confirmed a grant under.
      *
      * @param isMember whether the table is still in its group
+     * @param absence the last absence of its replica before the grant
      */
-    record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember) {
+    record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember, Absences absences, long absence) {
         boolean isInForce() {
-            return lease.isHeldOn(ring) && isMember.get();
+            return lease.isHeldOn(ring) && isMember.get() && !absences.hasBegunAfter(absence);
         }
     }
 

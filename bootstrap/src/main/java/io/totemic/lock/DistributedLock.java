@@ -83,6 +83,8 @@ public final class DistributedLock {
 
     record ClientEnded(ActorRef<?> client) implements Command {}
 
+    record StoodAside() implements Command {}
+
     record Viewed(Observation<LockState> observation) implements Command {}
 
     record Leaving() implements Command {}

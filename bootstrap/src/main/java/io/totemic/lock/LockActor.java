@@ -30,6 +30,8 @@ import io.totemic.lock.core.Owner;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.Absences;
+import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -79,6 +81,8 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private State known = new State(Role.SUSPENDED, null, 0);
     private final RingWatch<Command> watch;
     private final Holders holders;
+    private final Absences absences;
+    private Observation<LockState> observed;
     private View<LockState> view;
     private boolean hasEnded;
 
@@ -97,6 +101,8 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         this.name = name;
         this.timers = timers;
         watch = new RingWatch<>(node, delay, timers, Watched::new);
+        final ActorRef<Command> self = context.getSelf();
+        absences = new Absences(() -> self.tell(new DistributedLock.StoodAside()));
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,
@@ -104,12 +110,12 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                         new LockMachine(),
                         ReplicationSettings.of(LockMachine.CHANGES, LockMachine.STATES)
                                 .withNewLife(NewLife.WHEN_QUORATE)
-                                .withHandOver(HAND_OVER)),
+                                .withHandOver(HAND_OVER),
+                        absences),
                 "replica");
         // A lock stops when its replica stops, and so do owners that watch the lock.
         context.watch(replica);
         holders = new Holders(context, node, new Leaving(), Receipt::new);
-        final ActorRef<Command> self = context.getSelf();
         replica.tell(ReplicatedStateMachine.observe(observation -> self.tell(new Viewed(observation))));
         node.quorum()
                 .subscribe(context.messageAdapter(
@@ -122,12 +128,8 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         return newReceiveBuilder()
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
-                .onMessage(Viewed.class, m -> {
-                    view = m.observation().view();
-                    watch.onView(view);
-                    onNews();
-                    return m.observation().ended().isEmpty() ? this : end();
-                })
+                .onMessage(Viewed.class, m -> onObserved(m.observation()))
+                .onMessage(DistributedLock.StoodAside.class, m -> observed == null ? this : onObserved(observed))
                 .onMessage(Leaving.class, m -> {
                     requests.onLeaving(effects);
                     applied();
@@ -167,6 +169,17 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                     return applied();
                 })
                 .build();
+    }
+
+    private Behavior<Command> onObserved(final Observation<LockState> observation) {
+        observed = observation;
+        view = absences.viewOf(observation);
+        if (absences.takeOther(observation)) {
+            watch.onReplicaAside();
+        }
+        watch.onView(view);
+        onNews();
+        return observation.ended().isEmpty() ? this : end();
     }
 
     private Behavior<Command> end() {

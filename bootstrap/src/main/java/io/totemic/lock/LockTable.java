@@ -129,6 +129,8 @@ public final class LockTable {
 
     record OwnerEnded(ActorRef<Event> owner) implements Command {}
 
+    record StoodAside() implements Command {}
+
     record Viewed(Observation<TableState> observation) implements Command {}
 
     record Watched(RingWatch.Signal signal) implements Command {}

@@ -42,6 +42,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.Absences;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -57,6 +58,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
@@ -112,6 +114,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final TreeMap<Long, Claim> claims = new TreeMap<>();
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
     private final RingWatch<Command> watch;
+    private final Absences absences;
+    private Observation<TableState> observed;
     private View<TableState> view;
     private Caller.Tenure tenure;
 
@@ -138,6 +142,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         this.node = node;
         requests.onAgreeing();
         holders = new Holders(context, node, new Leaving(), Receipt::new);
+        final ActorRef<Command> self = context.getSelf();
+        absences = new Absences(() -> self.tell(new LockTable.StoodAside()));
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,
@@ -145,12 +151,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                         new LockTableMachine(),
                         ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES)
                                 .withNewLife(NewLife.WHEN_QUORATE)
-                                .withHandOver(HAND_OVER)),
+                                .withHandOver(HAND_OVER),
+                        absences),
                 "replica",
                 DispatcherSelector.sameAsParent());
         // The table stops when its replica stops, and so do owners that watch the table.
         context.watch(replica);
-        final ActorRef<Command> self = context.getSelf();
         replica.tell(ReplicatedStateMachine.observe(observation -> self.tell(new Viewed(observation))));
         node.quorum()
                 .subscribe(context.messageAdapter(
@@ -214,6 +220,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             onAnswered(answered);
         } else if (message instanceof Viewed viewed) {
             onObserved(viewed.observation());
+        } else if (message instanceof LockTable.StoodAside) {
+            Optional.ofNullable(observed).ifPresent(this::onObserved);
         } else if (message instanceof Watched watched) {
             watch.on(watched.signal());
             onNews();
@@ -278,7 +286,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (view == null && observation.ended().isEmpty()) {
             node.watchMember(observation.view().self(), () -> isMember.set(false));
         }
-        view = observation.view();
+        observed = observation;
+        view = absences.viewOf(observation);
+        if (absences.takeOther(observation)) {
+            watch.onReplicaAside();
+        }
         watch.onView(view);
         onNews();
         if (!observation.ended().isEmpty()) {
@@ -355,8 +367,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 }
                 // The end of the takeover delay goes before the requests that it would have refused.
                 compared.drainTo(effects::add);
-                if (tenure == null || !tenure.ring().equals(view.ring())) {
-                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember);
+                if (tenure == null
+                        || !tenure.ring().equals(view.ring())
+                        || tenure.absence() != observed.ownAbsences()) {
+                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, absences, observed.ownAbsences());
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));

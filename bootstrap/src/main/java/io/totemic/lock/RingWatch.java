@@ -116,6 +116,12 @@ final class RingWatch<M> {
         stand();
     }
 
+    /** The replica of another node stands aside. Its holders were warned only now, although the ring is the same. */
+    void onReplicaAside() {
+        absentees.onReplicaAside();
+        awaitPast();
+    }
+
     void on(final Signal signal) {
         if (signal instanceof VerdictReceived received) {
             final boolean isOtherRing = verdict == null || !Objects.equals(verdict.ringId(), received.verdict.ringId());

@@ -103,6 +103,9 @@ public final class NodeFacade implements TotemicNode {
                 })
                 .whenComplete((done, failure) -> replicas.users().end());
         replicas.onMissing(this::readmit);
+        replicas.onRingWanted(ring -> protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring)));
+        replicas.timeLimit(
+                () -> hasStarted() ? protocolActors.getNow(null).replicaLimit().get() : Duration.ZERO);
         replicas.primaryRule(() -> protocolActors.getNow(null).lease().primaryRule());
     }
 

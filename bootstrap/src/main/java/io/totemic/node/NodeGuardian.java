@@ -22,6 +22,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.quorum.VoteQuorum;
@@ -105,6 +106,9 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
      */
     public record Readmit() implements Command {}
 
+    /** End this ring, if it is the current one, so that its members form the next. */
+    public record RenewRing(RingId ringId) implements Command {}
+
     private record LeaveAnnounced() implements Command {}
 
     private record VerdictSeen() implements Command {}
@@ -127,6 +131,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
      * What callers use to reach the node.
      *
      * @param takeoverDelay see {@link TotemicNode#takeoverDelay()}; called by any thread
+     * @param replicaLimit see {@link io.totemic.Replicas#timeLimit()}; called by any thread
      * @param ended see {@link TotemicNode#hasEnded(NodeId)}
      * @param lease see {@link Quorum#lease()}
      * @param keys empty if frames are not encrypted
@@ -138,6 +143,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             SendLine sends,
             ActorRef<VoteQuorum.Command> votequorum,
             Supplier<Duration> takeoverDelay,
+            Supplier<Duration> replicaLimit,
             EndedNodes ended,
             QuorumLease lease,
             Optional<ActorRef<Rekeying.Command>> keys,
@@ -153,7 +159,17 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 final QuorumLease lease,
                 final Optional<ActorRef<Rekeying.Command>> keys,
                 final ActorRef<Reloading.Command> reloads) {
-            this(guardian, cpg, sends, votequorum, () -> takeoverDelay, new EndedNodes(), lease, keys, reloads);
+            this(
+                    guardian,
+                    cpg,
+                    sends,
+                    votequorum,
+                    () -> takeoverDelay,
+                    () -> takeoverDelay,
+                    new EndedNodes(),
+                    lease,
+                    keys,
+                    reloads);
         }
     }
 
@@ -322,6 +338,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 new SendLine(cpgCommands),
                 votequorum.narrow(),
                 () -> this.settings.takeoverDelay(),
+                () -> this.settings.replicaLimit(),
                 ended,
                 lease.lease(),
                 keys.map(KeyService::commands),
@@ -480,6 +497,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 .onMessage(Readmit.class, m -> {
                     membership.tell(new MembershipActor.Readmit());
                     votequorum.tell(new LeaseCommand.Readmit());
+                    return this;
+                })
+                .onMessage(RenewRing.class, m -> {
+                    membership.tell(new MembershipActor.RenewRing(m.ringId()));
                     return this;
                 })
                 .onMessage(LeaveAnnounced.class, m -> {

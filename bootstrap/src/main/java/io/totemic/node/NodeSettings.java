@@ -356,6 +356,11 @@ public record NodeSettings(
         return Math.min(membership.tokenNs() / 5, silenceNs > 0 ? silenceNs / 2 : Long.MAX_VALUE);
     }
 
+    /** See {@link io.totemic.Replicas#timeLimit()}. */
+    Duration replicaLimit() {
+        return Duration.ofNanos(silenceNs > 0 ? silenceNs : membership.consensusNs());
+    }
+
     /** See {@link TotemicNode#takeoverDelay()}. */
     Duration takeoverDelay() {
         return Duration.ofNanos(membership.tokenNs() + membership.consensusNs());

@@ -26,6 +26,7 @@ final class GroupLine<S, C, R> {
 
     private final ByteGroup group;
     private final Usage usage;
+    private final Watchdog watchdog;
     private final int windowBytes;
     private final ActorRef<SentInOrder> sendResults;
     private long consumedBytes;
@@ -34,10 +35,12 @@ final class GroupLine<S, C, R> {
     GroupLine(
             final ActorContext<Command<S, C, R>> context,
             final ByteGroup group,
+            final Watchdog watchdog,
             final Usage usage,
             final int windowBytes) {
 
         this.group = group;
+        this.watchdog = watchdog;
         this.usage = usage;
         this.windowBytes = windowBytes;
         sendResults = context.messageAdapter(
@@ -64,6 +67,7 @@ final class GroupLine<S, C, R> {
     /** Makes room in the window, if enough was consumed. */
     void acknowledge() {
         if (consumedEvents >= CONSUMED_AT_ONCE || consumedBytes > windowBytes / CONSUMED_AT_ONCE) {
+            watchdog.onAcknowledged(consumedBytes);
             group.consumed(consumedBytes);
             consumedBytes = 0;
             consumedEvents = 0;

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** The wait of a node that leaves, until others have the state of its replica or the time for that is over. */
@@ -28,6 +29,12 @@ final class HandOver<S, C, R> {
         this.timers = timers;
         this.limit = limit;
         this.report = report;
+    }
+
+    static Duration limitOf(final ReplicationSettings<?, ?> settings, final ActorSystem<?> system) {
+        return settings.handOver() == null
+                ? system.settings().config().getDuration("totemic.replicas.hand-over")
+                : settings.handOver();
     }
 
     void begin(final CompletableFuture<Done> gone) {

@@ -10,6 +10,7 @@ import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.StateEffect;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -25,7 +26,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     /** About the memory that a waiting effect needs beside its command. */
     private static final int EFFECT_BYTES = 128;
 
-    /** A replica takes part in no round while it replays, so after this time it asks for a snapshot. */
+    /** A replica takes part in no round while it replays, so after this time at most it asks for a snapshot. */
     private static final long REPLAY_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final StateMachine<S, C, R> machine;
@@ -168,13 +169,15 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     }
 
     /** Applies all missed entries or none, and tells the core. */
-    void runReplay(final Replica core, final LongSupplier nowNs, final Effects<ReplicaEffect> out) {
+    void runReplay(
+            final Replica core, final LongSupplier nowNs, final Duration timeLimit, final Effects<ReplicaEffect> out) {
+        final long allowedNs = Math.min(REPLAY_MAX_NS, timeLimit.toNanos() / 2);
         final StateEffect.Replay replay = dueReplay;
         dueReplay = null;
         S next = replay.isFromCheckpoint() ? checkpoint : state;
         final long beganNs = nowNs.getAsLong();
         for (final LogEntry entry : replay.entries()) {
-            if (nowNs.getAsLong() - beganNs > REPLAY_MAX_NS && core.onReplayFailed(out)) {
+            if (nowNs.getAsLong() - beganNs > allowedNs && core.onReplayFailed(out)) {
                 report.onReplaySlow();
                 return;
             }

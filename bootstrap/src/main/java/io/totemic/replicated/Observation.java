@@ -14,10 +14,18 @@ import io.totemic.protocol.Capabilities;
  * @param isNew whether it has never begun, and waits for running nodes to open it
  * @param ended why it will never serve again; empty if it may
  * @param capabilities those of its ring
+ * @param ownAbsences the number of its last absence that it knows of; see {@link Absences}
+ * @param otherAbsences how often another replica has begun to stand aside
  */
 @InternalApi
 public record Observation<S>(
-        ReplicatedStateMachine.View<S> view, boolean isLost, boolean isNew, String ended, Capabilities capabilities) {
+        ReplicatedStateMachine.View<S> view,
+        boolean isLost,
+        boolean isNew,
+        String ended,
+        Capabilities capabilities,
+        long ownAbsences,
+        long otherAbsences) {
     /** Why a replica has ended that has erased its state, as all others have. */
     public static final String DESTROYED = "it was destroyed";
 }

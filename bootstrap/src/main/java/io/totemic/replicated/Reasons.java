@@ -11,6 +11,7 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Explains to people why a replica does not serve. */
 final class Reasons {
@@ -23,6 +24,7 @@ final class Reasons {
             "the state is in memory only, until all nodes run a build and settings that make it durable";
     static final String NOT_STORED_HERE = "the state is durable, but this replica is not set to store it";
     static final String DISKS_BEHIND = "too many commands are already waiting for the disks of a majority";
+    static final String ASIDE = "this replica did not respond in time, so the others continue without it for now";
 
     private final String group;
     private final NodeSet configured;
@@ -49,6 +51,7 @@ final class Reasons {
             case NO_CAPACITY -> waitingBytesMax + " bytes of commands are already waiting to be sent";
             case FORGOTTEN -> ofShortage(core);
             case RING_CHANGED -> "the ring changed while the read was in progress";
+            case ASIDE -> ASIDE;
             case UNKNOWN, NOT_QUORATE, NO_PROVIDER -> "";
         };
     }
@@ -71,6 +74,9 @@ final class Reasons {
     }
 
     private String ofShortage(final Replica core) {
+        if (core.lacksOnlyARing()) {
+            return "the replicas that have returned count again on the next ring, which they are asking for";
+        }
         return core.awaitedOpeners().isEmpty()
                 ? of(core.shortage())
                 : "it is new, and begins when all nodes have opened it: " + has(core.awaitedOpeners())
@@ -78,13 +84,19 @@ final class Reasons {
     }
 
     private static String ofCatchingUp(final Replica core) {
+        if (core.isAside()) {
+            return ASIDE;
+        }
         if (core.isAwaitingIdentity()) {
             return "the state belongs to cluster " + core.replicaSet().cluster()
                     + ", and the nodes do not agree that this is theirs: start more of them";
         }
         return core.isBesideOlderBuild()
                 ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
-                : "the replicas are agreeing on the most recent state, or it is being transferred";
+                : "the replicas are agreeing on the most recent state, or it is being transferred"
+                        + core.sickNodes().stream()
+                                .map(sick -> "; " + sick.sentence())
+                                .collect(Collectors.joining());
     }
 
     /** Why the state of this replica is neither used nor changed, and what an operator can do. */

@@ -314,7 +314,9 @@ public final class Repeater<S, C, R, M> {
                 observation.isLost(),
                 observation.isNew(),
                 observation.ended(),
-                observation.capabilities());
+                observation.capabilities(),
+                observation.ownAbsences(),
+                observation.otherAbsences());
         patience.inVain(latest.isLost());
         if (!latest.ended().isEmpty()) {
             end(latest.ended());

@@ -27,12 +27,15 @@ import io.totemic.replicated.ReplicatedStateMachine.LeasesDue;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
 import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.Probe;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.SnapshotStep;
+import io.totemic.replicated.ReplicatedStateMachine.TickDue;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedStateMachine.WriteAgain;
+import io.totemic.replicated.ReplicatedStateMachine.WriteLifeAgain;
 import io.totemic.replicated.core.LogTail;
 import io.totemic.replicated.core.NewLife;
 import io.totemic.replicated.core.Replica;
@@ -43,7 +46,7 @@ import io.totemic.replicated.core.StateEffect;
 import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.agrona.LangUtil;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -59,15 +62,15 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /** A replica that has joined its group: passes its inputs to {@link Replica}, and applies the effects. */
 final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> implements ReplicaEffect.Handler {
 
-    private static final Duration WRITTEN_AGAIN_AFTER = Duration.ofSeconds(2);
-
     private final TimerScheduler<Command<S, C, R>> timers;
     private final ByteGroup group;
     private final GroupLine<S, C, R> line;
     private final LeasedReads<S, C, R> reads;
     private final Usage usage;
     private final QuorumLease lease;
-    private final LifeStore lives;
+    private final LifeNotes<S, C, R> lives;
+    private final Watchdog watchdog;
+    private final Ticks<S, C, R> ticks;
     private final StartingReplica.Resources resources;
     private final StateMachine<S, C, R> machine;
     private final ReplicationSettings<S, C> settings;
@@ -102,6 +105,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             final TimerScheduler<Command<S, C, R>> timers,
             final Joined<S, C, R> joined,
             final StartingReplica.Resources resources,
+            final Watchdog watchdog,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
             final Usage usage,
@@ -114,9 +118,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.machine = machine;
         this.settings = settings;
         this.resources = resources;
-        line = new GroupLine<>(context, group, usage, settings.windowBytes());
+        this.watchdog = watchdog;
+        line = new GroupLine<>(context, group, watchdog, usage, settings.windowBytes());
         final Replicas replicas = resources.replicas();
-        lives = replicas.lives();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
 
         final NewLife newLife =
@@ -127,7 +131,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 settings.waitingBytesMax(),
                 replicas.files().strayOf(group.name()),
                 Optional.ofNullable(loaded).map(found -> Path.of(found.path())));
-        final LifeStore.Life stored = lives.load(group.name());
+        final LifeStore.Life stored = replicas.lives().load(group.name());
         core = new Replica(
                 group.self(),
                 new ReplicaSettings(
@@ -151,17 +155,17 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 loaded == null ? machine.initialState() : loaded.state(),
                 core.version().place());
         final ActorRef<Command<S, C, R>> self = context.getSelf();
+        ticks = new Ticks<>(timers, replicas, core);
+        lives = new LifeNotes<>(self, timers, replicas.lives(), group.name(), ticks.life);
         snapshots = new Snapshots<>(
                 settings,
                 replicas.snapshotThreads().orElseGet(() -> context.getSystem()
                         .dispatchers()
                         .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
+                ticks.encoding,
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
         local = new LocalState<>(machine, settings, clients, snapshots, report, log);
-        handOver = new HandOver<>(
-                timers,
-                settings.handOver() == null ? configured.getDuration("hand-over") : settings.handOver(),
-                report);
+        handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
         admission = new Admission<>(self, settings, core, clients, this);
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.
@@ -189,6 +193,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         // The state machine may have failed at a later command of the same message.
         clients.end("the replica has stopped");
         clients.sendReplies();
+        watchdog.close();
+        lives.close();
         user.close();
         resources.close();
         handOver.complete();
@@ -197,6 +203,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         try {
+            watchdog.onStep();
             admission.on(message);
             audience.on(message);
             if (message instanceof ReadLocal<S, C, R> read) {
@@ -205,6 +212,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 reads.read(call);
             } else if (message instanceof Fenced<S, C, R> fenced) {
                 reads.onFenced(fenced);
+            } else if (message instanceof Probe<S, C, R> probe) {
+                probe.from().onProbe();
             }
             if (ended.isEmpty()) {
                 onInput(message);
@@ -227,6 +236,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void end(final String reason) {
         ended = reason;
+        watchdog.close();
+        resources.registration().sickNodes(List.of());
         admission.end(ended);
         resources.registration().status(false, reason);
         // Results go first: who observes the end gives up all commands that are open.
@@ -248,7 +259,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof QuorumChanged<S, C, R> changed
                 && changed.status().verdict().isQuorate()
                 && changed.status().ringId() != null) {
-            gate.onRoster(changed.status().ringId()).ifPresent(this::onConfiguration);
+            gate.onRoster(changed.status().ringId()).ifPresent(primary -> {
+                core.onConfigurationAgain(gate.pass(primary), effects);
+                reportRing();
+            });
             core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
@@ -258,7 +272,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof ChangeOver<S, C, R> over) {
             core.onChangeOver(over.number(), effects);
         } else if (message instanceof LifeStored<S, C, R> stored) {
+            lives.onWritten();
             core.onLifeStored(stored.life(), effects);
+        } else if (message instanceof WriteLifeAgain<S, C, R>) {
+            lives.write();
+        } else if (message instanceof TickDue<S, C, R>) {
+            ticks.onDue(lease.nowNs(), effects);
         } else if (message instanceof FileWritten<S, C, R> written) {
             onFileWritten(written.written(), written.failure());
         } else if (message instanceof SnapshotStep<S, C, R> step && step.owner().equals(snapshots)) {
@@ -290,13 +309,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private void onFileWritten(final StateLog.Written written, final Throwable failure) {
+        ticks.file.end(failure != null);
         if (failure == null) {
             log.onWritten(written);
             core.onStateBytes(written.snapshotBytes());
             core.onStored(written.version(), effects);
         } else if (failure instanceof IOException refused) {
             log.onFailed(refused);
-            timers.startSingleTimer(new WriteAgain<>(), WRITTEN_AGAIN_AFTER);
+            timers.startSingleTimer(new WriteAgain<>(), StateLog.WRITTEN_AGAIN_AFTER);
         } else {
             throw new IllegalStateException("the state of " + group.name() + " cannot be stored", failure);
         }
@@ -335,11 +355,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             }
             onConfiguration(changed);
         } else if (event instanceof MemberEvent.Delivered delivered) {
+            final long absences = core.ownAbsences() + core.otherAbsences();
             core.onDelivered(delivered, effects);
+            hasChanged |= absences != core.ownAbsences() + core.otherAbsences();
             if (core.standing() != Standing.SERVING) {
                 report.updateReadiness();
             }
         }
+        report.updateSickNodes();
         line.onConsumed(event);
     }
 
@@ -347,6 +370,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         hasChanged |= core.ring() == null;
         capabilities = changed.configuration().capabilities();
         core.onConfiguration(needsPrimary ? gate.pass(changed) : changed, effects);
+        reportRing();
+    }
+
+    private void reportRing() {
         report.onRing(gate.isClosed());
         report.updateReadiness();
     }
@@ -361,13 +388,15 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 core.shortage() != null && core.shortage().isLost(),
                 !core.awaitedOpeners().isEmpty(),
                 ended,
-                capabilities));
+                capabilities,
+                core.ownAbsences(),
+                core.otherAbsences()));
     }
 
     private void applyEffects() {
         effects.drainTo(effect -> effect.applyTo(this));
         if (local.isReplayDue()) {
-            local.runReplay(core, lease::nowNs, effects);
+            local.runReplay(core, lease::nowNs, resources.replicas().timeLimit(), effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
         final long stateBytes = snapshots.estimatedBytes(local.state());
@@ -378,8 +407,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             line.acknowledge();
         }
         if (log != null && log.isWriteDue() && ended.isEmpty()) {
+            ticks.file.begin();
             getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
         }
+        ticks.keepRunning();
         if (clients.takeChange() || hasChanged) {
             hasChanged = false;
             publish();
@@ -430,6 +461,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         ended = Observation.DESTROYED;
         admission.end(ended);
         report.onDestroyed();
+        lives.close();
         group.leave();
         local.discard();
         getContext()
@@ -448,6 +480,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     public void disown(final ReplicaEffect.Disown effect) {
         group.leave();
         local.discard();
+        lives.close();
         end(report.onDisowned(effect));
     }
 
@@ -458,12 +491,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void storeLife(final ReplicaEffect.StoreLife effect) {
-        final ActorRef<Command<S, C, R>> self = getContext().getSelf();
-        lives.store(
-                group.name(),
-                new LifeStore.Life(
-                        effect.life(), effect.ringSeq(), core.replicaSet().cluster()),
-                () -> self.tell(new LifeStored<>(effect.life())));
+        lives.note(new LifeStore.Life(
+                effect.life(), effect.ringSeq(), core.replicaSet().cluster()));
+    }
+
+    @Override
+    public void ask(final ReplicaEffect.Ask effect) {
+        report.onNeed(effect.need());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.SickNode;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
@@ -21,7 +22,9 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
 import io.totemic.replicated.core.Standing;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -37,6 +40,7 @@ final class ReplicaReport {
     private String diskTrouble = "";
     private boolean isSecondary;
     private NodeSet replicas = NodeSet.EMPTY;
+    private List<SickNode> sick = List.of();
 
     ReplicaReport(
             final String group, final Replica core, final Reasons reasons, final StartingReplica.Resources resources) {
@@ -84,6 +88,39 @@ final class ReplicaReport {
                 resources.replicas().missing();
             }
             case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group, reason);
+        }
+    }
+
+    /** A finding is said again after each change of the members, so none is withdrawn until they have agreed. */
+    void updateSickNodes() {
+        final List<SickNode> now = core.sickNodes();
+        if (now.equals(sick)) {
+            return;
+        }
+        final Set<SickNode> kept = new LinkedHashSet<>(now);
+        kept.stream()
+                .filter(finding -> !sick.contains(finding))
+                .forEach(finding -> REPLICA.warn("{}: {}", group, finding.sentence()));
+        if (core.isAgreeing()) {
+            kept.addAll(sick);
+        }
+        sick.stream()
+                .filter(finding -> !kept.contains(finding))
+                .forEach(finding -> REPLICA.info(
+                        "{}: it no longer holds that node {} {}",
+                        group,
+                        finding.node(),
+                        finding.symptom().description()));
+        sick = List.copyOf(kept);
+        resources.registration().sickNodes(sick);
+    }
+
+    void onNeed(final ReplicaEffect.Need need) {
+        if (need == ReplicaEffect.Need.NEW_RING) {
+            REPLICA.info("{}: asking for a new ring, on which the replicas that have returned count again", group);
+            resources.replicas().renewRing(core.ring());
+        } else {
+            resources.replicas().missing();
         }
     }
 
@@ -149,7 +186,7 @@ final class ReplicaReport {
     /** What a client is told. */
     <T> Answer<T> answerTo(final ReplicaEffect.Refusal refusal) {
         return switch (refusal) {
-            case NO_CAPACITY, FORGOTTEN, RING_CHANGED -> new TryAgain<>(reasons.of(refusal, core));
+            case NO_CAPACITY, FORGOTTEN, RING_CHANGED, ASIDE -> new TryAgain<>(reasons.of(refusal, core));
             case NO_PROVIDER -> new Refused<>(Reasons.NO_PROVIDER);
             case UNKNOWN -> new Unknown<>();
             case NOT_QUORATE -> new NotQuorate<>();

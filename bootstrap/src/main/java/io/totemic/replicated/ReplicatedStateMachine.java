@@ -160,6 +160,12 @@ public final class ReplicatedStateMachine {
 
     record WriteAgain<S, C, R>() implements Command<S, C, R> {}
 
+    record WriteLifeAgain<S, C, R>() implements Command<S, C, R> {}
+
+    record TickDue<S, C, R>() implements Command<S, C, R> {}
+
+    record Probe<S, C, R>(Watchdog from) implements Command<S, C, R> {}
+
     record HandOverDue<S, C, R>(boolean isOver) implements Command<S, C, R> {}
 
     record NotJoined<S, C, R>(Throwable failure) implements Command<S, C, R> {}
@@ -278,12 +284,33 @@ public final class ReplicatedStateMachine {
         return create(node, group, machine, settings, Usage.GENERAL);
     }
 
+    /** The same for an owner that must know when the replica stands aside. */
+    @InternalApi
+    public static <S, C, R> Behavior<Command<S, C, R>> create(
+            final TotemicNode node,
+            final String group,
+            final StateMachine<S, C, R> machine,
+            final ReplicationSettings<S, C> settings,
+            final Absences absences) {
+        return create(node, group, machine, settings, Usage.GENERAL, absences);
+    }
+
     static <S, C, R> Behavior<Command<S, C, R>> create(
             final TotemicNode node,
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
             final Usage usage) {
+        return create(node, group, machine, settings, usage, Absences.unobserved());
+    }
+
+    private static <S, C, R> Behavior<Command<S, C, R>> create(
+            final TotemicNode node,
+            final String group,
+            final StateMachine<S, C, R> machine,
+            final ReplicationSettings<S, C> settings,
+            final Usage usage,
+            final Absences absences) {
         return WholeSteps.only(Behaviors.setup(
                 context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> new StartingReplica<>(
                                 context,
@@ -292,7 +319,8 @@ public final class ReplicatedStateMachine {
                                 group,
                                 machine,
                                 settings.with(settings.commands(), SerializedPayloads.tolerant(settings.states())),
-                                usage)
+                                usage,
+                                absences)
                         .start())));
     }
 }

@@ -45,6 +45,7 @@ final class Snapshots<S> {
     private final StreamingCodec<S> codec;
     private final int chunkBytes;
     private final Executor threads;
+    private final Ticks.Work encoding;
     private final BiConsumer<Snapshots<S>, Outcome<S>> toActor;
 
     private Outgoing outgoing;
@@ -56,10 +57,12 @@ final class Snapshots<S> {
     Snapshots(
             final ReplicationSettings<S, ?> settings,
             final Executor threads,
+            final Ticks.Work encoding,
             final BiConsumer<Snapshots<S>, Outcome<S>> toActor) {
         codec = StreamingCodec.of(settings.states());
         chunkBytes = settings.chunkBytes();
         this.threads = threads;
+        this.encoding = encoding;
         this.toActor = toActor;
     }
 
@@ -75,6 +78,9 @@ final class Snapshots<S> {
     }
 
     void encodeChunk() {
+        if (!encoding.isUnderWay()) {
+            encoding.begin();
+        }
         run(outgoing::nextChunk);
     }
 
@@ -91,6 +97,10 @@ final class Snapshots<S> {
     /** The actor has received an outcome. */
     void onOutcome() {
         isBusy = false;
+        encoding.end(false);
+        if (waiting != null && outgoing != null) {
+            encoding.begin();
+        }
         if (waiting != null) {
             run(waiting);
         }

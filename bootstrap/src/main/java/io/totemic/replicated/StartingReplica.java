@@ -20,9 +20,11 @@ import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
+import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
 import io.totemic.replicated.ReplicatedStateMachine.NotJoined;
 import io.totemic.replicated.ReplicatedStateMachine.Observe;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
+import io.totemic.replicated.ReplicatedStateMachine.Probe;
 import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
@@ -32,10 +34,12 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -43,6 +47,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.slf4j.Logger;
+import scala.concurrent.ExecutionContext;
 
 /**
  * A replica before it is a member of its group. A durable one reads its file first: as a member, it would keep all
@@ -89,6 +94,8 @@ final class StartingReplica<S, C, R> {
     private final ReplicationSettings<S, C> settings;
     private final Usage usage;
     private final Resources resources;
+    private final Absences absences;
+    private Watchdog watchdog;
     private LogReplay.Loaded<S> loaded;
     private String refusal;
 
@@ -99,8 +106,10 @@ final class StartingReplica<S, C, R> {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
-            final Usage usage) {
+            final Usage usage,
+            final Absences absences) {
         this.usage = usage;
+        this.absences = absences;
         this.context = context;
         this.early = early;
         this.node = node;
@@ -112,6 +121,11 @@ final class StartingReplica<S, C, R> {
                 replicas,
                 replicas.register(group, context.messageAdapter(Replicas.Command.class, OfNode::new)),
                 settings.isDurable() ? replicas.files().take(group) : null);
+        final ActorSystem<?> system = context.getSystem();
+        final Duration handOver = HandOver.limitOf(settings, system);
+        // The replica keeps that time itself, unless it is blocked.
+        resources.registration().onDeparture(giveUp -> system.scheduler()
+                .scheduleOnce(handOver.plus(replicas.timeLimit()), giveUp, ExecutionContext.parasitic$.MODULE$));
     }
 
     Behavior<Command<S, C, R>> start() {
@@ -159,13 +173,23 @@ final class StartingReplica<S, C, R> {
     }
 
     private void join() {
+        final ActorRef<Command<S, C, R>> self = context.getSelf();
+        final ActorRef<MemberEvent> events = context.messageAdapter(MemberEvent.class, EventReceived::new);
+        watchdog = new Watchdog(
+                new Watchdog.Ward(
+                        group,
+                        events,
+                        () -> self.tell(new Probe<>(watchdog)),
+                        settings.windowBytes(),
+                        resources,
+                        absences),
+                context.getSystem().scheduler());
         context.pipeToSelf(
-                node.joinBytes(
-                                group,
-                                context.messageAdapter(MemberEvent.class, EventReceived::new),
-                                settings.windowBytes())
-                        .thenCompose(
-                                joined -> node.quorum().lease().thenApply(lease -> new Joined<S, C, R>(joined, lease))),
+                node.joinForProcess(group, 0, watchdog, events, settings.windowBytes())
+                        .thenCompose(joined -> {
+                            watchdog.onJoined(joined);
+                            return node.quorum().lease().thenApply(lease -> new Joined<S, C, R>(joined, lease));
+                        }),
                 (joined, failure) -> failure == null ? joined : new NotJoined<>(failure));
     }
 
@@ -174,8 +198,8 @@ final class StartingReplica<S, C, R> {
             node.quorum()
                     .subscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status())));
-            return Behaviors.withTimers(timers -> early.unstashAll(
-                    new ReplicaActor<>(context, timers, joined, resources, machine, settings, usage, loaded)));
+            return Behaviors.withTimers(timers -> early.unstashAll(new ReplicaActor<>(
+                    context, timers, joined, resources, watchdog, machine, settings, usage, loaded)));
         }
         if (message instanceof FileRead<S, C, R> read) {
             return read.turn().equals(resources.turn()) ? onFileRead(read) : Behaviors.same();
@@ -187,11 +211,12 @@ final class StartingReplica<S, C, R> {
         if (message instanceof Destroy<S, C, R> destroy) {
             destroy.refusal().accept("the replica has not joined its group");
         } else if (message instanceof Observe<S, C, R> observe && refusal != null) {
-            observe.observer().accept(new Observation<>(emptyView(), false, false, refusal, Capabilities.NONE));
+            observe.observer().accept(new Observation<>(emptyView(), false, false, refusal, Capabilities.NONE, 0, 0));
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>
                 || message instanceof Sent<S, C, R>
+                || message instanceof LifeStored<S, C, R>
                 || message instanceof QuorumChanged<S, C, R>) {
             // Begun before a supervisor restarted this actor.
             return Behaviors.same();

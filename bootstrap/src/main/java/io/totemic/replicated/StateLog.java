@@ -15,6 +15,7 @@ import io.totemic.replicated.core.Version;
 import io.totemic.storage.RecordFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -35,6 +36,9 @@ import org.slf4j.Logger;
 final class StateLog<S> {
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+
+    /** How long after a failure a write is repeated. */
+    static final Duration WRITTEN_AGAIN_AFTER = Duration.ofSeconds(2);
 
     /** Nodes write their snapshots at so many different lengths, so that a majority continues meanwhile. */
     private static final int STAGGERS = 7;

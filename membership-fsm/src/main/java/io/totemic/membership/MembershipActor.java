@@ -88,6 +88,9 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      */
     public record Readmit() implements Command {}
 
+    /** A service needs another ring than this one, with the same members. */
+    public record RenewRing(RingId ringId) implements Command {}
+
     /** From the token holder: the first token of the ring was accepted. */
     public record FirstTokenSeen(RingId ringId) implements Command {}
 
@@ -220,6 +223,10 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                     fsm.onKeptOut(m.nodes());
                     return this;
                 })
+                .onMessage(
+                        RenewRing.class,
+                        m -> step(
+                                MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects)))
                 .onMessage(Readmit.class, m -> {
                     log.readmitted(fsm.readmit(time.nowNs()));
                     return this;

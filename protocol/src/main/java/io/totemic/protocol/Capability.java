@@ -70,6 +70,9 @@ public enum Capability {
     /** A cluster without data draws its own identity, and only files of the chosen state's life count for it. */
     OWN_HISTORY(17),
 
+    /** A replica that makes no progress stands aside, and the others continue without it. */
+    STANDING_ASIDE(18),
+
     /** The node proves its identity in its answers to pings. */
     PROVEN_PINGS(19),
 

@@ -14,6 +14,12 @@ public enum Symptom {
     /** The node's disk does not take a change of nodes or votes. */
     ROSTER_NOT_STORED("cannot store a change of nodes or votes", "check the disk of its state directory"),
 
+    /** The node's disk does not take the state or the life of a replica. */
+    REPLICA_NOT_STORED("cannot store the state of a replica", "check the disk of its state directory"),
+
+    /** A replica on the node does not encode the snapshot that another one waits for. */
+    SNAPSHOT_NOT_ENCODED("takes too long to encode a snapshot", "look for a codec that blocks there"),
+
     /** A replica on the node does not take part in the agreement on the most recent state. */
     REPLICA_DOES_NOT_REPORT(
             "has a replica that does not report its state", "look for a state machine or callback that blocks there");

@@ -157,6 +157,7 @@ final class NodeActors {
                 new SendLine(cpg),
                 door(protocolActors.votequorum(), "votequorum-door"),
                 protocolActors.takeoverDelay(),
+                protocolActors.replicaLimit(),
                 protocolActors.ended(),
                 protocolActors.lease(),
                 protocolActors.keys(),

@@ -40,6 +40,11 @@ public final class Absentees {
         return gone;
     }
 
+    /** A node of this ring loses its locks, and needs the delay to stop their holders. */
+    public void onReplicaAside() {
+        isPastAwaited = true;
+    }
+
     /** The delay since the loss of {@code node} has expired. */
     public void onWaited(final NodeId node) {
         awaited = awaited.minus(node);

@@ -14,10 +14,13 @@ import io.totemic.protocol.group.Position;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What the members of one round have reported, and what follows from it.
@@ -46,8 +49,11 @@ final class Agreement {
     private final boolean canStore;
     private final boolean tellsLivesApart;
     private final TreeMap<GroupMember, Report> received = new TreeMap<>();
+    private final Map<GroupMember, ReplicaMessage.Tell> told = new TreeMap<>();
+    private final Capabilities capabilities;
     private NewLife newLife;
     private boolean isAskedToBegin;
+    private Set<GroupMember> slowSources = Set.of();
     private boolean hasLeasedReads = true;
 
     // Once all have reported.
@@ -72,6 +78,7 @@ final class Agreement {
         this.members = members;
         this.replicas = replicas;
         this.roster = roster;
+        this.capabilities = capabilities;
 
         canWitness = capabilities.has(Capability.WITNESSES);
         canStore = capabilities.has(Capability.DURABLE_STATE);
@@ -84,6 +91,7 @@ final class Agreement {
     }
 
     void onTold(final GroupMember member, final ReplicaMessage.Tell tell) {
+        told.put(member, tell);
         received.put(
                 member,
                 new Report(
@@ -213,6 +221,19 @@ final class Agreement {
         return received.keySet().containsAll(members);
     }
 
+    /** The members that have not reported yet. */
+    List<GroupMember> silent() {
+        return members.stream().filter(member -> !received.containsKey(member)).toList();
+    }
+
+    /** Whether the same reports would be enough on the next ring, where all intact states count again. */
+    boolean isEnoughOnNextRing() {
+        final Agreement next = new Agreement(round, members, replicas, roster, capabilities);
+        told.forEach((member, tell) ->
+                next.onTold(member, tell.with(tell.provenance().onNextRing())));
+        return next.isEnough();
+    }
+
     /** Whether the members continue with the state that they have. */
     boolean isEnough() {
         if (missingDisks() > 0) {
@@ -246,7 +267,9 @@ final class Agreement {
         if (isDurable()) {
             return !isWitnessed && !majorities.hasAllThatWasConfirmed();
         }
-        return !isWitnessed && !majorities.isMajority(Report::isKnown);
+        // If nobody is absent, it does not matter which rounds a member has missed.
+        final Predicate<Report> counts = isEverybody() ? Report::isKnown : Report::counts;
+        return !isWitnessed && !majorities.isMajority(counts);
     }
 
     /**
@@ -375,13 +398,28 @@ final class Agreement {
                 .toList();
     }
 
+    /** These members send the state only if no other member has it. */
+    void passOver(final Set<GroupMember> slow) {
+        slowSources = slow;
+    }
+
     /** The member that sends the chosen state to the others. */
     GroupMember source() {
-        final Version chosen = chosen();
-        return members.stream()
-                .filter(member -> received.get(member).version().equals(chosen))
+        return holders()
+                .filter(member -> !slowSources.contains(member))
                 .findFirst()
+                .or(() -> holders().findFirst())
                 .orElseThrow();
+    }
+
+    /** Whether a member other than the source has the chosen state, and is not known to be slow. */
+    boolean hasOtherSource() {
+        return holders().anyMatch(member -> !member.equals(source()) && !slowSources.contains(member));
+    }
+
+    private Stream<GroupMember> holders() {
+        final Version chosen = chosen();
+        return members.stream().filter(member -> received.get(member).version().equals(chosen));
     }
 
     /** The members that had a state: they have not been restarted since the last round in which they took part. */

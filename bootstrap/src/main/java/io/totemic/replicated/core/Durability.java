@@ -31,6 +31,7 @@ final class Durability {
     private Provenance.Origin origin;
     private boolean isRestarted;
     private boolean isOnDisks;
+    private boolean hasStoodAside;
 
     /** The version with which the current round began; null unless a durable state is in force here. */
     private Version begun;
@@ -67,11 +68,26 @@ final class Durability {
     }
 
     Provenance provenance(final boolean hasServed) {
-        return new Provenance(origin, hasDisk, hasServed, isRestarted && isDurable(), replicas);
+        return new Provenance(origin, hasDisk, hasServed, isRestarted && isDurable(), replicas, hasStoodAside);
+    }
+
+    /** Whether entries up to this version wait for disks. */
+    boolean isUnconfirmed(final Version version) {
+        return begun != null && confirmedIndex < version.index();
+    }
+
+    long confirmedIndex() {
+        return confirmedIndex;
+    }
+
+    /** The others continue on this ring without this replica. */
+    void onAside() {
+        hasStoodAside = true;
     }
 
     /** The ring on which the replica has been is followed by another. */
     void onNextRing() {
+        hasStoodAside = false;
         if (origin == Provenance.Origin.REOPENED) {
             origin = Provenance.Origin.INTACT;
         }
@@ -83,6 +99,7 @@ final class Durability {
      * @param durableReplicas of how many replicas a majority must store an entry; 0 if the state is in memory only
      */
     void onInForce(final Version version, final int durableReplicas, final ReplicaSet nodes) {
+        hasStoodAside = false;
         if (durableReplicas == 0) {
             isRestarted = false;
             return;

@@ -40,7 +40,9 @@ final class Outbox {
             // The later report includes the earlier one.
             protocol.removeLast();
         }
-        protocol.addLast(message);
+        if (!(message instanceof ReplicaMessage.Notice && message.equals(protocol.peekLast()))) {
+            protocol.addLast(message);
+        }
     }
 
     /** Adds a request; false if too many are waiting. */

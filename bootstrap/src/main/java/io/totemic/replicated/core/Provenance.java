@@ -15,11 +15,14 @@ import java.util.Arrays;
  * @param hasServed whether its node remembers that there was a state for clients
  * @param isRestarted whether the state may still contain what belonged to an earlier replica of this name
  * @param replicas for a durable state, the number of replicas when it was last in force; otherwise 0
+ * @param hasStoodAside whether the replica has missed rounds of the current ring; then it proves as little as a
+ *     {@link Origin#REOPENED} one
  */
-public record Provenance(Origin origin, boolean hasDisk, boolean hasServed, boolean isRestarted, int replicas) {
+public record Provenance(
+        Origin origin, boolean hasDisk, boolean hasServed, boolean isRestarted, int replicas, boolean hasStoodAside) {
 
     /** Of a replica that has nothing to do with disks, as in builds that know none. */
-    public static final Provenance MEMORY = new Provenance(Origin.VOLATILE, false, false, false, 0);
+    public static final Provenance MEMORY = new Provenance(Origin.VOLATILE, false, false, false, 0, false);
 
     /** Length of an encoded provenance. */
     static final int BYTES = 2 + Integer.BYTES;
@@ -59,13 +62,20 @@ public record Provenance(Origin origin, boolean hasDisk, boolean hasServed, bool
 
     ByteBuffer encode(final ByteBuffer buffer) {
         return buffer.put(origin.number)
-                .put((byte) ((hasDisk ? 1 : 0) | (hasServed ? 2 : 0) | (isRestarted ? 4 : 0)))
+                .put((byte) ((hasDisk ? 1 : 0) | (hasServed ? 2 : 0) | (isRestarted ? 4 : 0) | (hasStoodAside ? 8 : 0)))
                 .putInt(replicas);
     }
 
     static Provenance decode(final ByteBuffer buffer) {
         final Origin origin = Origin.of(buffer.get());
         final int flags = buffer.get();
-        return new Provenance(origin, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, buffer.getInt());
+        return new Provenance(
+                origin, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, buffer.getInt(), (flags & 8) != 0);
+    }
+
+    /** What the replica would report on the next ring. */
+    Provenance onNextRing() {
+        return new Provenance(
+                origin == Origin.REOPENED ? Origin.INTACT : origin, hasDisk, hasServed, isRestarted, replicas, false);
     }
 }

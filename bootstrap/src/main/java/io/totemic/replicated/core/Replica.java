@@ -10,9 +10,11 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
+import java.util.List;
 
 /**
  * One replica of a state machine: decides what it sends, and when a command is applied and answered.
@@ -61,11 +63,16 @@ public final class Replica {
     private final LogTail tail;
     private final CatchUp catchUp;
     private final Rounds rounds;
+    private final GroupMember self;
+    private final Attendance attendance = new Attendance();
+    private final Deadlines deadlines;
 
     private Standing standing = Standing.SUSPENDED;
     private boolean isGathering;
     private boolean hasDeparted;
     private long requests;
+    private long ownAbsences;
+    private long otherAbsences;
 
     /** A replica that has just started. */
     public Replica(final GroupMember self, final ReplicaSettings settings, final Past past) {
@@ -73,7 +80,9 @@ public final class Replica {
         outbox = new Outbox(settings.waitingBytesMax());
         tail = past.tail;
         catchUp = new CatchUp(self, settings, outbox, tail);
-        rounds = new Rounds(self, settings, past, ring, outbox, departures, catchUp);
+        rounds = new Rounds(self, settings, past, ring, outbox, departures, catchUp, attendance);
+        deadlines = new Deadlines(self, rounds, attendance, outbox);
+        this.self = self;
     }
 
     /** The version of the state. */
@@ -128,6 +137,58 @@ public final class Replica {
         return standing == Standing.SERVING && rounds.agreement().hasLeasedReads();
     }
 
+    /** Whether the members have too few states that count, but will have enough on the next ring. */
+    public boolean lacksOnlyARing() {
+        return rounds.lacksOnlyARing();
+    }
+
+    /** Whether the others continue without this replica, because it has not responded. */
+    public boolean isAside() {
+        return attendance.isAside(self);
+    }
+
+    /** The number of the last {@link ReplicaMessage.Aside} of this replica that was delivered. */
+    public long ownAbsences() {
+        return ownAbsences;
+    }
+
+    /** How often another member has begun to stand aside. */
+    public long otherAbsences() {
+        return otherAbsences;
+    }
+
+    /** The nodes whose replicas stand aside, do not respond, or have reported troubles. */
+    public List<SickNode> sickNodes() {
+        return attendance.sickNodes();
+    }
+
+    /** Whether a round is under way, during which {@link #sickNodes} may still be incomplete. */
+    public boolean isAgreeing() {
+        return rounds.phase() == Rounds.Phase.AGREEING;
+    }
+
+    // Deadlines.
+
+    /** Whether the replica waits for other nodes, and needs {@link #onTick}. */
+    public boolean isWaiting() {
+        return deadlines.isWaiting();
+    }
+
+    /**
+     * A tick has passed; see {@link Deadlines}.
+     *
+     * @param troubles what this replica has failed to get done on its own node
+     */
+    public void onTick(
+            final long nowNs,
+            final long limitNs,
+            final ReplicaMessage.Troubles troubles,
+            final Effects<ReplicaEffect> out) {
+        deadlines.onTroubles(troubles);
+        deadlines.onTick(nowNs, limitNs, out);
+        send(out);
+    }
+
     // Requests of operators.
 
     /**
@@ -168,10 +229,11 @@ public final class Replica {
         departures.onDeparting();
         // A repeated request is answered again.
         hasDeparted = false;
+        deadlines.comeBack();
         if (rounds.isServed()) {
             outbox.add(new ReplicaMessage.Depart());
-            send(out);
         }
+        send(out);
         depart(out);
     }
 
@@ -226,7 +288,7 @@ public final class Replica {
 
     private void onRequest(final Entry entry, final Effects<ReplicaEffect> out) {
         if (ring.configuration() != null && !ring.isTransitional() && rounds.phase() == Rounds.Phase.IDLE) {
-            out.add(entry.refused(ring.notQuorate()));
+            out.add(entry.refused(rounds.whyIdle()));
         } else if (rounds.isShort()) {
             out.add(entry.refused(ReplicaEffect.Refusal.FORGOTTEN));
         } else if (!outbox.offer(entry)) {
@@ -261,7 +323,7 @@ public final class Replica {
             return;
         }
         if (rounds.phase() == Rounds.Phase.IDLE) {
-            outbox.refuseWaiting(ring.notQuorate(), out);
+            outbox.refuseWaiting(rounds.whyIdle(), out);
         } else if (rounds.isShort()) {
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
         }
@@ -271,7 +333,14 @@ public final class Replica {
 
     /** The configuration of the group has changed. */
     public void onConfiguration(final MemberEvent.ConfigurationChanged changed, final Effects<ReplicaEffect> out) {
+        attendance.onConfiguration(changed.configuration());
+        onConfigurationAgain(changed, out);
+    }
+
+    /** The last configuration has another verdict for this replica. That is no event of the group. */
+    public void onConfigurationAgain(final MemberEvent.ConfigurationChanged changed, final Effects<ReplicaEffect> out) {
         rounds.onConfiguration(changed, out);
+        deadlines.onMembersChanged();
         refuseRepeatedly(out);
         changeStanding(out);
         depart(out);
@@ -292,7 +361,13 @@ public final class Replica {
     public void onDelivered(final MemberEvent.Delivered delivered, final Effects<ReplicaEffect> out) {
         final ReplicaMessage message = ReplicaMessage.decode(delivered.payload());
         final GroupMember sender = delivered.sender();
-        if (message instanceof ReplicaMessage.Destroy destroy && rounds.isCurrent(destroy.round())) {
+        attendance.onSignOfLife(sender);
+        if (message instanceof ReplicaMessage.Notice notice) {
+            onNotice(sender, notice, out);
+        } else if (attendance.isAside(sender) && !sender.equals(self)) {
+            // It has sent this before it knew, and is told that nobody has applied it.
+            return;
+        } else if (message instanceof ReplicaMessage.Destroy destroy && rounds.isCurrent(destroy.round())) {
             out.add(new ReplicaEffect.Erase(!ring.isTransitional()));
             return;
         } else if (message instanceof ReplicaMessage.Depart) {
@@ -301,6 +376,26 @@ public final class Replica {
             rounds.onMessage(sender, message, delivered.position(), out);
         }
         proceed(out);
+    }
+
+    private void onNotice(
+            final GroupMember sender, final ReplicaMessage.Notice notice, final Effects<ReplicaEffect> out) {
+        if (notice instanceof ReplicaMessage.Aside aside && sender.equals(self)) {
+            ownAbsences = aside.number();
+        } else if (notice instanceof ReplicaMessage.Overdue) {
+            deadlines.comeBack();
+        }
+        if (!attendance.onNotice(sender, notice)) {
+            return;
+        }
+        rounds.onMembersChanged(out);
+        if (attendance.isAside(sender) && sender.equals(self)) {
+            rounds.onAside(out);
+        } else if (attendance.isAside(sender)) {
+            otherAbsences++;
+        }
+        deadlines.onMembersChanged();
+        refuseRepeatedly(out);
     }
 
     /** See {@link ReplicaEffect.AwaitEarlierLeases}. */

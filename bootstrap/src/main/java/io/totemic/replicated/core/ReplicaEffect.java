@@ -9,6 +9,7 @@ import io.totemic.protocol.ClusterId;
 /** What a {@link Replica} wants done. Effects must be applied in their order. */
 public sealed interface ReplicaEffect
         permits StateEffect,
+                ReplicaEffect.Ask,
                 ReplicaEffect.AwaitEarlierLeases,
                 ReplicaEffect.Multicast,
                 ReplicaEffect.Refuse,
@@ -99,6 +100,22 @@ public sealed interface ReplicaEffect
         }
     }
 
+    /** The members cannot continue by themselves: ask the node for this. */
+    record Ask(Need need) implements ReplicaEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.ask(this);
+        }
+    }
+
+    /** What only the node can bring about. */
+    enum Need {
+        /** Nodes that are banned from the ring may have the disks that are missing. */
+        ABSENT_NODES,
+        /** The states that are here would be enough on another ring. */
+        NEW_RING
+    }
+
     /** Why a request was not executed. */
     enum Refusal {
         /** Not executed, and will not be: too many bytes are already waiting. */
@@ -107,6 +124,8 @@ public sealed interface ReplicaEffect
         FORGOTTEN,
         /** A read that was in flight when the ring changed. */
         RING_CHANGED,
+        /** Not executed: this replica stands aside. */
+        ASIDE,
         /** It may have been executed in another part. */
         UNKNOWN,
         /** Not executed: there is no quorum. */
@@ -138,6 +157,8 @@ public sealed interface ReplicaEffect
         void disown(Disown effect);
 
         void erase(Erase effect);
+
+        void ask(Ask effect);
     }
 
     /**

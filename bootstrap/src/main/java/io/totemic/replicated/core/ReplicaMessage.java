@@ -53,7 +53,11 @@ public sealed interface ReplicaMessage {
             Counting counting,
             List<Version> bases,
             boolean hasLeasedReads)
-            implements ReplicaMessage {}
+            implements ReplicaMessage {
+        Tell with(final Provenance other) {
+            return new Tell(round, version, isWitnessed, newLife, other, counting, bases, hasLeasedReads);
+        }
+    }
 
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
     record Stored(Round round, long index) implements ReplicaMessage {}
@@ -71,6 +75,35 @@ public sealed interface ReplicaMessage {
     record Destroy(Round round) implements ReplicaMessage {}
 
     /**
+     * Says who takes part in rounds, or who keeps them waiting. Such messages are sent only on rings with
+     * {@link io.totemic.protocol.Capability#STANDING_ASIDE}, and a replica that stands aside still receives them.
+     */
+    sealed interface Notice extends ReplicaMessage {}
+
+    /**
+     * The sender has waited too long.
+     *
+     * @param awaited the members that it waits for
+     * @param canBeSpared whether the other members can continue without these
+     */
+    record Overdue(List<GroupMember> awaited, boolean canBeSpared) implements Notice {}
+
+    /** From the node of a replica that others wait for: it does not respond. Holds until the replica sends anything. */
+    record Stalled() implements Notice {}
+
+    /** From the node of a replica that does not respond: continue without it. The node counts these from 1. */
+    record Aside(long number) implements Notice {}
+
+    /** The sender has stood aside, and takes part again. */
+    record Back() implements Notice {}
+
+    /** What the sender cannot get done, although it responds. */
+    record Troubles(boolean cannotStore, boolean cannotEncode) implements Notice {
+        /** All is well. */
+        public static final Troubles NONE = new Troubles(false, false);
+    }
+
+    /**
      * A chunk of the state that the round has chosen.
      *
      * @param isTail whether it is part of a {@link LogTail#since tail} that leads to that state, and not of a snapshot
@@ -86,8 +119,10 @@ public sealed interface ReplicaMessage {
 
     /** The guarantee with which the message must be sent. */
     default Guarantee guarantee() {
-        final boolean decidesNothing =
-                this instanceof Open || this instanceof Stored || (this instanceof Chunk chunk && !chunk.isLast());
+        final boolean decidesNothing = this instanceof Open
+                || this instanceof Stored
+                || this instanceof Notice
+                || (this instanceof Chunk chunk && !chunk.isLast());
         return decidesNothing ? Guarantee.AGREED : Guarantee.SAFE;
     }
 
@@ -146,6 +181,9 @@ public sealed interface ReplicaMessage {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES).put((byte) 10), destroy.round)
                     .array();
         }
+        if (this instanceof Notice notice) {
+            return NoticeCodec.encode(notice);
+        }
         final Chunk chunk = (Chunk) this;
         return putRound(
                         ByteBuffer.allocate(1 + ROUND_BYTES + 2 * Integer.BYTES + chunk.bytes.length)
@@ -200,7 +238,7 @@ public sealed interface ReplicaMessage {
                 case 6 -> new Begin(getRound(buffer));
                 case 7 -> new Stored(getRound(buffer), buffer.getLong());
                 case 10 -> new Destroy(getRound(buffer));
-                default -> null;
+                default -> NoticeCodec.decode(bytes[0], buffer);
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {
             return null;

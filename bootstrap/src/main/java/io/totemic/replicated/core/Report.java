@@ -29,9 +29,9 @@ record Report(
         return isKnown() && provenance.origin() != Provenance.Origin.DAMAGED && !isOfAnotherLife;
     }
 
-    /** Whether it can be part of a majority that proves a durable state to be the most recent one. */
+    /** Whether it can be part of a majority that proves a state to be the most recent one. */
     boolean counts() {
-        return isIntact() && provenance.origin() != Provenance.Origin.REOPENED;
+        return isIntact() && provenance.origin() != Provenance.Origin.REOPENED && !provenance.hasStoodAside();
     }
 
     boolean hadState() {
@@ -58,7 +58,7 @@ record Report(
                 member,
                 Version.UNKNOWN,
                 false,
-                new Provenance(Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0),
+                new Provenance(Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0, false),
                 new Counting(ReplicaSet.NONE, counting.replicas(), false),
                 List.of(),
                 false);

@@ -20,7 +20,7 @@ final class Rounds {
 
     /** How far the members have got on the current ring. */
     enum Phase {
-        /** The ring is not quorate, or there is none yet. */
+        /** The ring is not quorate, there is none yet, or this replica stands aside. */
         IDLE,
         /** The members report which state they have. */
         AGREEING,
@@ -38,13 +38,18 @@ final class Rounds {
     private final Outbox outbox;
     private final Departures departures;
     private final CatchUp catchUp;
+    private final Attendance attendance;
     private final Durability durability;
     private final Custody custody;
     private final HeldBack held = new HeldBack();
 
     private Version version;
     private Phase phase = Phase.IDLE;
+    private List<GroupMember> groupMembers = List.of();
+
+    /** Those of the group that do not stand aside. */
     private List<GroupMember> members = List.of();
+
     private Agreement agreement;
     private Position decidedAt;
     private boolean hasChosenState;
@@ -57,6 +62,8 @@ final class Rounds {
     private long storedLife;
     private long changes;
     private long opened;
+    private long progress;
+    private boolean lacksOnlyARing;
 
     Rounds(
             final GroupMember self,
@@ -65,13 +72,15 @@ final class Rounds {
             final CurrentRing ring,
             final Outbox outbox,
             final Departures departures,
-            final CatchUp catchUp) {
+            final CatchUp catchUp,
+            final Attendance attendance) {
         this.self = self;
         this.settings = settings;
         this.ring = ring;
         this.outbox = outbox;
         this.departures = departures;
         this.catchUp = catchUp;
+        this.attendance = attendance;
         storedLife = past.life();
         final Recovered recovered = past.recovered();
         version = recovered != null && recovered.version().isKnown()
@@ -173,7 +182,24 @@ final class Rounds {
         }
         ring.onConfiguration(next);
         if (next.isRegular() || !changed.joined().isEmpty() || !changed.left().isEmpty()) {
-            startOver(changed.members(), out);
+            groupMembers = changed.members();
+            onMembersChanged(out);
+        }
+    }
+
+    /** The group has other members, or one of them stands aside or is back. */
+    void onMembersChanged(final Effects<ReplicaEffect> out) {
+        startOver(attendance.present(groupMembers), out);
+    }
+
+    /** From here on the others hold rounds that this replica does not see. */
+    void onAside(final Effects<ReplicaEffect> out) {
+        custody.onOutdated();
+        durability.onAside();
+        if (settings.newLife() == NewLife.WHEN_QUORATE && !durability.isDurable()) {
+            // The others may begin a new life on this ring, and versions would not show that this state is older.
+            catchUp.forget(out);
+            version = Version.UNKNOWN;
         }
     }
 
@@ -189,7 +215,7 @@ final class Rounds {
             // senders send them again.
             outbox.putBack(held.drainKeeping(self));
         }
-        phase = ring.isQuorate() ? Phase.AGREEING : Phase.IDLE;
+        phase = ring.isQuorate() && !attendance.isAside(self) ? Phase.AGREEING : Phase.IDLE;
         forgetRound(out);
         outbox.forgetRounds();
         changes++;
@@ -204,6 +230,7 @@ final class Rounds {
         hasChosenState = false;
         hasAskedAgain = false;
         hasTooFewCopies = false;
+        lacksOnlyARing = false;
     }
 
     private void giveUpHeld(final Effects<ReplicaEffect> out) {
@@ -249,6 +276,7 @@ final class Rounds {
         } else if (message instanceof ReplicaMessage.Tell tell) {
             onTell(sender, tell, position, out);
         } else if (message instanceof ReplicaMessage.Chunk chunk) {
+            progress++;
             catchUp.onChunk(sender, chunk, out).ifPresent(content -> onTransferred(chunk.isTail(), content, out));
         } else if (message instanceof ReplicaMessage.Begin begin) {
             onBegin(begin, position, out);
@@ -266,8 +294,13 @@ final class Rounds {
         } else if (phase != Phase.IDLE) {
             hold(sender, entry);
         } else if (sender.equals(self)) {
-            out.add(entry.refused(ring.notQuorate()));
+            out.add(entry.refused(whyIdle()));
         }
+    }
+
+    /** Why requests are refused in {@link Phase#IDLE}. */
+    ReplicaEffect.Refusal whyIdle() {
+        return ring.isQuorate() ? ReplicaEffect.Refusal.ASIDE : ring.notQuorate();
     }
 
     private void hold(final GroupMember sender, final Entry entry) {
@@ -394,6 +427,9 @@ final class Rounds {
     }
 
     private void decide(final Position position, final Effects<ReplicaEffect> out) {
+        progress++;
+        lacksOnlyARing = !agreement.isEnough() && agreement.isEnoughOnNextRing();
+        agreement.passOver(attendance.slowSources());
         if (!agreement.isEnough()) {
             phase = Phase.NOT_ENOUGH;
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
@@ -515,7 +551,61 @@ final class Rounds {
         storedLife = life;
     }
 
+    // What this replica waits for; see Deadlines.
+
+    /** Changes when a round is decided, a chunk is delivered, or more is confirmed. */
+    long progress() {
+        return 31 * progress + durability.confirmedIndex();
+    }
+
+    boolean isFirst() {
+        return members.indexOf(self) == 0;
+    }
+
+    boolean lacksOnlyARing() {
+        return lacksOnlyARing && !ring.isTransitional();
+    }
+
+    boolean isAwaitingDisks() {
+        return durability.isUnconfirmed(version) && !ring.isTransitional();
+    }
+
+    boolean isAwaitingMembers() {
+        return (phase == Phase.AGREEING || catchUp.isTransferring()) && !ring.isTransitional();
+    }
+
+    /** Those that owe a report or a chunk, or the member that has to open the round. */
+    List<GroupMember> awaitedMembers() {
+        if (phase != Phase.AGREEING) {
+            return List.of(agreement.source());
+        }
+        return agreement == null ? members.stream().limit(1).toList() : agreement.silent();
+    }
+
+    List<GroupMember> otherMembers() {
+        return members.stream().filter(member -> !member.equals(self)).toList();
+    }
+
+    /** Whether the other members are likely to be enough. If they are not, they had better wait than refuse calls. */
+    boolean canSpare(final List<GroupMember> awaited) {
+        final int rest = members.size() - awaited.size();
+        if (awaited.contains(self)) {
+            return false;
+        }
+        return settings.newLife() == NewLife.WHEN_QUORATE || (version.isKnown() && 2 * rest > mostReplicas());
+    }
+
+    /** Opens a round in which another member sends the state, if this one is sending it and there is another. */
+    void passTransferOn() {
+        if (catchUp.isTransferring() && agreement.source().equals(self) && agreement.hasOtherSource()) {
+            open();
+        }
+    }
+
     Standing standing() {
+        if (attendance.isAside(self) && ring.isQuorate() && !ring.isTransitional()) {
+            return Standing.CATCHING_UP;
+        }
         if (ring.isTransitional() || phase == Phase.IDLE) {
             return phase == Phase.IDLE ? Standing.SUSPENDED : Standing.BETWEEN_RINGS;
         }

@@ -280,6 +280,11 @@ final class HandMadeGroup {
         public void standingChanged(final ReplicaEffect.StandingChanged effect) {}
 
         @Override
+        public void ask(final ReplicaEffect.Ask effect) {
+            answers.add("asked for " + effect.need());
+        }
+
+        @Override
         public void awaitMoreChanges(final ReplicaEffect.AwaitMoreChanges effect) {
             change = effect.number();
         }

@@ -27,7 +27,7 @@ public enum GatherReason {
     /** Not in Corosync. */
     NODE_SILENT(17, "a node does not answer"),
     /** Not in Corosync. */
-    LEASE_ENDED(18, "the quorum lease has ended, or its term has changed");
+    LEASE_ENDED(18, "the quorum lease has ended, or its term or a replica needs a new ring");
 
     private final int number;
     private final String text;

@@ -89,6 +89,12 @@ public final class ReplicaTarget implements FuzzTarget {
                                 true)),
                 row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(
+                        new ReplicaMessage.Overdue(List.of(SOURCE), true),
+                        new ReplicaMessage.Stalled(),
+                        new ReplicaMessage.Aside(1),
+                        new ReplicaMessage.Back(),
+                        new ReplicaMessage.Troubles(true, false)),
+                row(
                         new ReplicaMessage.Depart(),
                         new ReplicaMessage.Begin(ROUND),
                         new ReplicaMessage.Stored(ROUND, 100)),

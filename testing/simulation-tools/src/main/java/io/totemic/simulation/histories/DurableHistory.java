@@ -125,6 +125,10 @@ final class DurableHistory implements History {
                         .allMatch(view -> view.isServing() && view.state().equals(lastSeen));
     }
 
+    List<String> mistakes() {
+        return mistakes;
+    }
+
     SplittableRandom random() {
         return cluster.random();
     }

@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -59,7 +60,7 @@ final class RestartedReplicaTest {
 
     /** Otherwise the longer log of node 1 would replace what the other two have answered on the same ring. */
     @SimulatedTest(nodes = 3, seeds = 2)
-    void shouldWaitForAReplicaThatMayHaveStoredMoreOnThisRing(final SimulatedCluster cluster) {
+    void shouldContinueOnlyOnAnotherRingWithoutAReplicaThatMayHaveStoredMore(final SimulatedCluster cluster) {
         final DurableHistory history = new DurableHistory(cluster);
         final PerNode<DurableClient.Order> clients =
                 cluster.spawnOnEach("client", node -> DurableClient.create(node, history));
@@ -69,11 +70,15 @@ final class RestartedReplicaTest {
         cluster.all().forEach(node -> clients.tell(node.value(), DurableClient.Order.STOP_REPLICA));
         cluster.runFor(second).heal();
 
+        final RingId ring = cluster.view(2).ringId();
         clients.tell(2, DurableClient.Order.START_REPLICA).tell(3, DurableClient.Order.START_REPLICA);
-        assertThat(cluster.runFor(second).totemic(2).replicas().areServing()).isFalse();
+        cluster.runFor(Duration.ofMillis(1))
+                .runUntil(() -> cluster.totemic(2).replicas().areServing(), second.multipliedBy(2));
+        assertThat(cluster.view(2).ringId()).isNotEqualTo(ring);
 
         clients.tell(1, DurableClient.Order.START_REPLICA);
         assertThat(cluster.runFor(second).totemic(2).replicas().areServing()).isTrue();
+        assertThat(history.mistakes()).isEmpty();
     }
 
     private final class Sum implements StateMachine<Long, Long, Long> {

@@ -1,0 +1,50 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real node whose file of lives cannot be written for a while. */
+final class UnwritableLivesTest {
+    private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
+
+    @Test
+    void shouldServeNameItsDiskAndRepeatTheWrite(@TempDir final Path directory) throws Exception {
+        final Path obstacle = Files.createDirectories(directory.resolve("lives_1.next/obstacle"));
+        try (LoneNode node = new LoneNode(directory, "totemic.cluster.totem.token = 500")) {
+            final Replicas replicas = node.totemic().replicas();
+            LoneNode.get(ReplicatedMap.open(node.totemic(), "orders", MapSettings.of(String.class, String.class))
+                    .put("key", "value"));
+            await(() -> !replicas.sickNodes().isEmpty());
+            assertThat(replicas.sickNodes()).containsExactly(new SickNode(NodeId.of(1), Symptom.REPLICA_NOT_STORED));
+
+            Files.delete(obstacle);
+            Files.deleteIfExists(obstacle.getParent());
+
+            await(() -> replicas.sickNodes().isEmpty());
+            assertThat(directory.resolve("lives_1")).content().contains("orders");
+        }
+    }
+
+    private static void await(final BooleanSupplier condition) throws InterruptedException {
+        final long beganNs = System.nanoTime();
+        while (!condition.getAsBoolean()) {
+            assertThat(System.nanoTime() - beganNs).as("time waited").isLessThan(LIMIT_NS);
+            Thread.sleep(20);
+        }
+    }
+}
