@@ -62,7 +62,9 @@ public final class StatusPicture {
                 !links.isEmpty() || !sources.replicas().stream().allMatch(Replicas.Status::isServing);
         return new StatusView(
                 verdict.sentence(),
-                verdict.level(isImpaired || !sources.failedLinks().isEmpty()),
+                verdict.level(isImpaired
+                        || !sources.failedLinks().isEmpty()
+                        || !sources.view().quorum().sickNodes().isEmpty()),
                 times.nowMs(),
                 sources.view().self().nodeId().unsigned(),
                 new StatusView.Ring(

@@ -488,9 +488,7 @@ public final class RingTally {
         if (!isCounting || !isSynchronised) {
             return List.of();
         }
-        return parts.stream()
-                .map(part -> rosters.deciding().whatIf(part, settings))
-                .toList();
+        return parts.stream().map(part -> rosters.whatIf(part, settings)).toList();
     }
 
     private void submit(final QuorumMessage message, final Effects<QuorumEffect> out) {

@@ -11,6 +11,7 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.quorum.core.RosterRecord.Pledge;
 import java.util.ArrayList;
@@ -499,6 +500,14 @@ final class RosterAgreement {
     Consensus deciding() {
         final Consensus byRosters = next == null || !current.isQuorate() ? current : next;
         return byRosters.isQuorate() ? veto().map(Vetoes.Veto::count).orElse(byRosters) : byRosters;
+    }
+
+    /** The decision of a part if the ring split. While a change is open, the part needs quorum by both rosters. */
+    PartitionForecast whatIf(final NodeSet part, final VoteQuorumSettings settings) {
+        return Optional.ofNullable(change)
+                .map(open -> current.whatIf(part, settings))
+                .filter(byAgreed -> !byAgreed.atOnce().verdict().isQuorate())
+                .orElseGet(() -> deciding().whatIf(part, settings));
     }
 
     private Optional<Vetoes.Veto> veto() {

@@ -14,6 +14,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.protocol.TieBreaker;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Changes of the roster while the disk of a member stores nothing. */
@@ -81,6 +82,9 @@ final class PledgesTest {
                     .asString()
                     .contains("not in force", "node 2");
         }
+
+        assertThat(cluster.whatIf(node(1), List.of(range(1, 1))))
+                .noneMatch(forecast -> forecast.atOnce().verdict().isQuorate());
 
         cluster.repairDisk(node(2));
         assertThat(cluster.status(node(1)).notices()).isEmpty();
