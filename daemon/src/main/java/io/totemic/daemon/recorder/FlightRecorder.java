@@ -194,7 +194,9 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
             thread("totemic-recorder-sync", () -> sync(file)).start();
             write(file);
         } catch (final IOException | RuntimeException failure) {
-            MAIN.warn("The flight recorder in {} has stopped: {}", directory, failure.toString());
+            if (!isClosing) {
+                MAIN.warn("The flight recorder in {} has stopped: {}", directory, failure.toString());
+            }
         } finally {
             hasEnded = true;
             queue.clear();
