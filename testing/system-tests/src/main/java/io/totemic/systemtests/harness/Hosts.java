@@ -12,6 +12,24 @@ public interface Hosts extends AutoCloseable {
     /** 127.0.0.1, .2 and so on, which need no set-up and no rights. */
     Hosts LOOPBACK = node -> "127.0.0." + node;
 
+    /** The same, with a second link over 127.0.1.1, .2 and so on. */
+    Hosts LOOPBACK_WITH_TWO_LINKS = new Hosts() {
+        @Override
+        public String address(final int node) {
+            return addressOn(0, node);
+        }
+
+        @Override
+        public int links() {
+            return 2;
+        }
+
+        @Override
+        public String addressOn(final int link, final int node) {
+            return "127.0." + link + "." + node;
+        }
+    };
+
     /** The address of a node. */
     String address(int node);
 

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,6 +49,7 @@ final class Site extends Cluster {
     private final Hosts hosts;
     private final Report report;
     private final RingOptions options;
+    private String further = "";
 
     Site(final Hosts hosts, final Report report, final RingOptions options) {
         super(options.isKept(), LIMIT_S);
@@ -70,8 +72,8 @@ final class Site extends Cluster {
                 .filter(node -> votes[node - 1] >= 0)
                 .toArray();
         final List<String> nodes = Arrays.stream(listed)
-                .mapToObj(node -> " {\n nodeid: " + node + "\n ring0_addr: " + hosts.address(node) + "\n quorum_votes: "
-                        + votes[node - 1] + "\n}\n")
+                .mapToObj(node ->
+                        " {\n nodeid: " + node + addressesOf(node) + "\n quorum_votes: " + votes[node - 1] + "\n}\n")
                 .toList();
         for (final int node : listed) {
             // Both corosync.conf and HOCON.
@@ -96,7 +98,7 @@ final class Site extends Cluster {
                     logging {
                         to_syslog: no
                     }
-                    """.formatted(name, CorosyncConf.KEY, options.port(), stateOf(node));
+                    """.formatted(name, CorosyncConf.KEY, options.port(), stateOf(node)) + further;
             Files.writeString(
                     fileOf(node, ".conf"), sections + "nodelist {\nnode" + String.join("node", nodes) + "}\n");
             Files.writeString(
@@ -104,6 +106,17 @@ final class Site extends Cluster {
                     "totemic.node-id: " + node + "\ntotemic.cluster {\n" + sections + "nodelist.node: ["
                             + String.join("", nodes) + "]\n}\n");
         }
+    }
+
+    private String addressesOf(final int node) {
+        return IntStream.range(0, hosts.links())
+                .mapToObj(link -> "\n ring" + link + "_addr: " + hosts.addressOn(link, node))
+                .collect(Collectors.joining());
+    }
+
+    /** The files that are written from now on set {@code totemic.silence}. */
+    void setSilence(final int silenceMs) {
+        further = "totemic {\n silence: " + silenceMs + "\n}\n";
     }
 
     /** Changes the corosync.conf of one host. */

@@ -21,10 +21,14 @@ import io.totemic.systemtests.outages.ContestedLock;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -39,6 +43,7 @@ public final class StateUpgradeScenario extends Scenario {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final long END_LIMIT_S = 60;
     private static final int CALLS_OF_A_STEP = 20;
+    private static final Pattern LINK_STATE = Pattern.compile("(Link \\d to node \\d) \\S+ is (up|down)");
 
     @Mixin
     private RingOptions options;
@@ -56,6 +61,18 @@ public final class StateUpgradeScenario extends Scenario {
             description = "In each step, cut off the holder of a lock: one of each build. Needs root and ip.")
     private boolean hasCuts;
 
+    @Option(
+            names = "--silence",
+            paramLabel = "MS",
+            description = "Set totemic.silence, which the other build must know.")
+    private int silenceMs;
+
+    @Option(
+            names = "--two-links",
+            description =
+                    "Join the nodes by two links, which the other build must know. With --cuts, cut each in turn.")
+    private boolean hasTwoLinks;
+
     @Override
     protected String title() {
         return "Upgrade of a durable map and locks from " + commit;
@@ -66,7 +83,7 @@ public final class StateUpgradeScenario extends Scenario {
         if (hasCuts) {
             Namespaces.requirePossible();
         }
-        try (Hosts hosts = hasCuts ? new Namespaces("totemic-upgrade", NODES.size()) : Hosts.LOOPBACK;
+        try (Hosts hosts = hosts();
                 Site site = new Site(hosts, report(), options)) {
             final Path home = Build.homeOf(
                     commit,
@@ -81,6 +98,9 @@ public final class StateUpgradeScenario extends Scenario {
                             .getCodeSource()
                             .getLocation()
                             .toURI());
+            if (silenceMs > 0) {
+                site.setSilence(silenceMs);
+            }
             site.configure("shop", 1, 1, 1);
             for (final int node : NODES) {
                 site.startApplication(node, other);
@@ -90,11 +110,13 @@ public final class StateUpgradeScenario extends Scenario {
             // As long as the others have the other build, a node can go back.
             replace(site, 1, current);
             replace(site, 1, other);
+            checkLinks(hosts, site);
             cutHolders(hosts, site, 0);
             for (final int node : NODES) {
                 site.stop(node, END_LIMIT_S);
                 killDuringMigration(site, node, current);
                 start(site, node, current);
+                checkLinks(hosts, site);
                 cutHolders(hosts, site, node);
             }
             claimOneIdentity(site);
@@ -103,6 +125,46 @@ public final class StateUpgradeScenario extends Scenario {
             claimNothingLost(site);
             claimOneHolder(site);
         }
+    }
+
+    private Hosts hosts() {
+        if (!hasCuts) {
+            return hasTwoLinks ? Hosts.LOOPBACK_WITH_TWO_LINKS : Hosts.LOOPBACK;
+        }
+        final Namespaces network = new Namespaces("totemic-upgrade", NODES.size());
+        return hasTwoLinks ? network.withNetwork() : network;
+    }
+
+    /** Each node has both links to each other node, whatever their builds are, and needs only one of them. */
+    private void checkLinks(final Hosts hosts, final Site site) throws InterruptedException {
+        if (!hasTwoLinks) {
+            return;
+        }
+        for (int link = 0; link < hosts.links(); link++) {
+            for (final int node : NODES) {
+                site.await(linksOf(site, node), "4 up");
+            }
+            if (hosts instanceof Namespaces network) {
+                final long formations = site.formations();
+                network.setCut(link, 2, Namespaces.Cut.SILENT, true);
+                site.await(linksOf(site, 2), "2 up");
+                awaitWork(site);
+                network.setCut(link, 2, Namespaces.Cut.SILENT, false);
+                report().claim(site.formations() == formations, "the ring stays without link %d of node 2", link);
+            }
+        }
+    }
+
+    /** How many links are up, by the last line that the log has about each. */
+    private static Site.Question linksOf(final Site site, final int node) {
+        return new Site.Question("links of node " + node, () -> {
+            final Map<String, String> states = new HashMap<>();
+            LINK_STATE
+                    .matcher(site.log(node).ask())
+                    .results()
+                    .forEach(line -> states.put(line.group(1), line.group(2)));
+            return Collections.frequency(states.values(), "up") + " up: " + states;
+        });
     }
 
     /**
@@ -121,9 +183,9 @@ public final class StateUpgradeScenario extends Scenario {
             }
             final ContestedLock lock = ContestedLock.between(site.process(holder), site.process(heir));
             final long cutNs = System.nanoTime();
-            network.cutOff(List.of(holder));
+            setCutOff(network, holder, true);
             final long movedNs = lock.awaitMoveNs();
-            network.heal();
+            setCutOff(network, holder, false);
             report().claim(
                             lock.awaitMarginNs() > 0 && lock.hasTokenGrown(),
                             "%d upgraded, %s build: the lock moved after %.1f s, %.1f s after it was last held",
@@ -132,6 +194,12 @@ public final class StateUpgradeScenario extends Scenario {
                             (movedNs - cutNs) / 1e9,
                             lock.awaitMarginNs() / 1e9);
             awaitWork(site);
+        }
+    }
+
+    private static void setCutOff(final Namespaces network, final int node, final boolean isCut) {
+        for (int link = 0; link < network.links(); link++) {
+            network.setCut(link, node, Namespaces.Cut.SILENT, isCut);
         }
     }
 
@@ -147,10 +215,13 @@ public final class StateUpgradeScenario extends Scenario {
         report().claim(!site.log(node).ask().contains("damaged"), "node %d has found its files whole, and works", node);
     }
 
-    /** The ring id is the first file that gets its checksum. */
+    /** The ring id is the first file that gets its checksum, unless the other build has written that already. */
     private void killDuringMigration(final Site site, final int node, final String classPath)
             throws InterruptedException {
         final StateFiles files = StateFiles.in(site.stateOf(node));
+        if (FileRingIdStore.fileOf(files, NodeId.of(node)).condition() != FileCondition.UNCHECKED) {
+            return;
+        }
         site.startApplication(node, classPath);
         while (site.process(node).isAlive()
                 && FileRingIdStore.fileOf(files, NodeId.of(node)).condition() == FileCondition.UNCHECKED) {
