@@ -14,6 +14,10 @@ import io.totemic.systemtests.outages.OutagesScenario;
 import io.totemic.systemtests.outages.SteadyScenario;
 import io.totemic.systemtests.people.PeopleScenario;
 import io.totemic.systemtests.people.StateUpgradeScenario;
+import io.totemic.systemtests.sick.DisksScenario;
+import io.totemic.systemtests.sick.IdleLinksScenario;
+import io.totemic.systemtests.sick.LostGroupScenario;
+import io.totemic.systemtests.sick.WrongLinkScenario;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -24,6 +28,7 @@ import picocli.CommandLine.Command;
         description = "Checks and measures clusters of real processes on this host.",
         subcommands = {
             BlackoutScenario.class,
+            DisksScenario.class,
             DnsScenario.class,
             FirstMessageScenario.class,
             FloodScenario.class,
@@ -31,10 +36,12 @@ import picocli.CommandLine.Command;
             GroupsScenario.class,
             HostileScenario.class,
             HttpLoadScenario.class,
+            IdleLinksScenario.class,
             IdleScenario.class,
             KillsScenario.class,
             LinksScenario.class,
             LossScenario.class,
+            LostGroupScenario.class,
             MapFaultsScenario.class,
             NetworksScenario.class,
             OutagesScenario.class,
@@ -52,6 +59,7 @@ import picocli.CommandLine.Command;
             SubscriberScenario.class,
             TakeoverScenario.class,
             UpgradeScenario.class,
+            WrongLinkScenario.class,
             MemberCommand.class,
             MapMemberCommand.class,
             OutageMemberCommand.class,

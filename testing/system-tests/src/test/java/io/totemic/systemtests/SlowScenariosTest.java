@@ -53,16 +53,20 @@ final class SlowScenariosTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "idle-links",
                 "links",
                 "links --mode active",
+                "lost-group",
                 "map-faults --leased-reads",
                 "networks --seconds 20",
-                "outages --columns SILENCE,DEFAULTS --repeats 3",
+                "outages --columns SILENCE,DEFAULTS --repeats 3 --faults KILL,CABLE,FREEZE,PAUSE,LINK",
                 "people",
                 "steady --idle 0.5 --saturated 0.5 --transfers 0.5",
                 "upgrade-state --from d4f8d159 --cuts",
+                "upgrade-state --from 7ff25a75 --silence 900 --two-links --cuts",
                 "takeover --kills 6 --silent 2 --restarts 3 --partitions 3",
-                "takeover --short --kills 0 --silent 2 --restarts 0 --partitions 0"
+                "takeover --short --kills 0 --silent 2 --restarts 0 --partitions 0",
+                "wrong-link"
             })
     void shouldKeepItsClaimsInNetworkNamespaces(final String command) throws Exception {
         assumeTrue(Namespaces.arePossible(), "needs root, and ip of iproute2");
@@ -71,7 +75,12 @@ final class SlowScenariosTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = "blackout --rounds 10")
+    @ValueSource(
+            strings = {
+                "blackout --rounds 10",
+                "disks",
+                "outages --columns SILENCE --repeats 2 --faults LATE_LINK,LOST_DATA,HUNG_DISK,FULL_DISK"
+            })
     void shouldKeepItsClaimsOnLoopDevices(final String command) throws Exception {
         assumeTrue(LoopDisk.isPossible(), "needs root, and loop devices");
 

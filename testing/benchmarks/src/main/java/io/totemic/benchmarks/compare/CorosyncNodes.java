@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
-import io.totemic.benchmarks.turns.CProgram;
+import io.totemic.systemtests.harness.CProgram;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;

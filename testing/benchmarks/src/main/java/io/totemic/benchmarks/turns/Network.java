@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks.turns;
 
+import io.totemic.systemtests.harness.CProgram;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Namespaces;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public enum Network {
             try {
                 hosts.replaceSwitch(
                         List.of(
-                                CProgram.compile(Network.class, "delay-switch", directory)
+                                CProgram.compile(Namespaces.class, "delay-switch", directory)
                                         .toString(),
                                 DELAY_MICROS),
                         directory);

@@ -11,23 +11,43 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * An ext4 file system in an image file, whose power can fail. The image has only what the file system has sent to its
- * device; so a copy of it lacks what was still in the kernel's cache, and its journal is replayed when it is mounted.
+ * An ext4 file system in an image file, which can hang, be full, or lose its power. The image has only what the file
+ * system has sent to its device; so a copy of it lacks what was still in the kernel's cache, and its journal is
+ * replayed when it is mounted.
  */
 public final class LoopDisk implements AutoCloseable {
 
     private static final String CANARY = "not-synced";
+    private static final int BLOCK_BYTES = 4096;
 
     private final Path directory;
     private final Path image;
     private final Path mountPoint;
 
-    /** Creates and mounts it. Needs root. */
+    /** A process that waits for a frozen disk cannot even be killed. */
+    private final Thread thawAtExit = new Thread(this::thawIfFrozen, "thaw-disk");
+
+    private volatile boolean isFrozen;
+
+    /** Creates and mounts one of 32 MiB. Needs root. */
     public LoopDisk() throws IOException, InterruptedException {
+        this(32);
+    }
+
+    /** The same with this size. */
+    public LoopDisk(final int mebibytes) throws IOException, InterruptedException {
         directory = Files.createTempDirectory("totemic-disk-");
         image = directory.resolve("image");
         mountPoint = Files.createDirectory(directory.resolve("mounted"));
-        run("mkfs.ext4", "-q", "-b", "4096", "-E", "lazy_itable_init=0,lazy_journal_init=0", image.toString(), "32M");
+        run(
+                "mkfs.ext4",
+                "-q",
+                "-b",
+                "4096",
+                "-E",
+                "lazy_itable_init=0,lazy_journal_init=0",
+                image.toString(),
+                mebibytes + "M");
         mount();
     }
 
@@ -60,6 +80,46 @@ public final class LoopDisk implements AutoCloseable {
         return !Files.deleteIfExists(mountPoint.resolve(CANARY));
     }
 
+    /** Makes all writes wait, as the backup of a virtual machine does, or lets them go on. */
+    public void setFrozen(final boolean isToBeFrozen) throws InterruptedException {
+        if (isToBeFrozen == isFrozen) {
+            return;
+        }
+        if (isToBeFrozen) {
+            Runtime.getRuntime().addShutdownHook(thawAtExit);
+        } else {
+            Runtime.getRuntime().removeShutdownHook(thawAtExit);
+        }
+        isFrozen = isToBeFrozen;
+        run("fsfreeze", isToBeFrozen ? "-f" : "-u", mountPoint.toString());
+    }
+
+    private void thawIfFrozen() {
+        try {
+            if (isFrozen) {
+                run("fsfreeze", "-u", mountPoint.toString());
+            }
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Takes all free space, or gives it back. */
+    public void setFull(final boolean isFull) throws IOException, InterruptedException {
+        final Path filler = mountPoint.resolve("filler");
+        if (!isFull) {
+            Files.delete(filler);
+            return;
+        }
+        Files.createFile(filler);
+        long bytes = 0;
+        for (long step = Long.highestOneBit(Files.size(image)); step >= BLOCK_BYTES; step /= 2) {
+            while (Commands.status(List.of("fallocate", "-l", String.valueOf(bytes + step), filler.toString())) == 0) {
+                bytes += step;
+            }
+        }
+    }
+
     private void run(final String... command) throws InterruptedException {
         final Commands.Output output = Commands.run(List.of(command), directory);
         ScenarioFailure.unless(output.status() == 0, String.join(" ", command) + " has failed: " + output.text());
@@ -68,6 +128,7 @@ public final class LoopDisk implements AutoCloseable {
     @Override
     public void close() {
         try {
+            setFrozen(false);
             run("umount", mountPoint.toString());
             Cluster.delete(directory);
         } catch (final InterruptedException interrupted) {

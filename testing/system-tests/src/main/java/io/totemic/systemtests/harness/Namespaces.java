@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,6 +41,7 @@ public final class Namespaces implements Hosts {
     private final Thread atExit = new Thread(this::remove, "remove-namespaces");
     private int links = 1;
     private NodeProcess ownSwitch;
+    private Path delayProgram;
 
     /** With so many nodes, all connected, over links of Ethernet's usual MTU. */
     public Namespaces(final String name, final int nodes) {
@@ -118,10 +120,19 @@ public final class Namespaces implements Hosts {
 
     /** Joins all nodes by another network, of Ethernet's usual MTU. */
     public Namespaces withNetwork() {
+        return withNetwork(ETHERNET_MTU_BYTES);
+    }
+
+    /** The same with this MTU. */
+    public Namespaces withNetwork(final int mtuBytes) {
         final int link = links++;
-        inSwitch("link add %s up type bridge stp_state 0 forward_delay 0 mcast_snooping 0", bridge(link));
+        inSwitch(
+                "link add %s mtu %d up type bridge stp_state 0 forward_delay 0 mcast_snooping 0",
+                bridge(link), mtuBytes);
         for (int node = 1; node <= nodes; node++) {
-            inSwitch("link add %s type veth peer name eth%d netns %s", port(link, node), link, space(node));
+            inSwitch(
+                    "link add %s mtu %d type veth peer name eth%d mtu %d netns %s",
+                    port(link, node), mtuBytes, link, mtuBytes, space(node));
             run(node, "ip addr add " + addressOn(link, node) + "/24 dev eth" + link);
             run(node, "ip link set eth" + link + " up");
             inSwitch("link set %s master %s up", port(link, node), bridge(link));
@@ -195,6 +206,52 @@ public final class Namespaces implements Hosts {
         ownSwitch.await("READY", 0);
     }
 
+    /**
+     * Delays each packet to and from a node on the first network, until {@link #endDelay}. Needs gcc. Nodes hand single
+     * packets to their links from here on.
+     */
+    public void beginDelay(final int node, final Duration oneWay, final Path directory)
+            throws IOException, InterruptedException {
+        if (delayProgram == null) {
+            delayProgram = CProgram.compile(Namespaces.class, "delay-switch", directory);
+            for (int each = 1; each <= nodes; each++) {
+                run(each, "ip link set eth0 gso_max_segs 1");
+            }
+            inSwitch("link add late-in type veth peer name late-out");
+            inSwitch("link set late-in up");
+            inSwitch("link set late-out master br0 up");
+        }
+        ownSwitch = new NodeProcess(
+                0,
+                List.of(
+                        "ip",
+                        "netns",
+                        "exec",
+                        name + "-sw",
+                        delayProgram.toString(),
+                        String.valueOf(oneWay.toNanos() / 1000),
+                        port(0, node),
+                        "late-in"),
+                directory);
+        setCut(0, node, Cut.SILENT, true);
+        ownSwitch.await("READY", 0);
+    }
+
+    /** Connects the node directly again. Packets that are under way are lost. */
+    public void endDelay(final int node) throws InterruptedException {
+        ownSwitch.kill();
+        ownSwitch = null;
+        // The bridge would go on sending to the port at which it has last seen the node.
+        inSwitch("link set late-out nomaster");
+        inSwitch("link set late-out master br0");
+        setCut(0, node, Cut.SILENT, false);
+    }
+
+    /** Lets a node drop the packets that reach it and fit this match of iptables, or ends that. */
+    public void setDropping(final int node, final String match, final boolean isDropping) {
+        run(node, "iptables " + (isDropping ? "-A" : "-D") + " INPUT " + match + " -j DROP");
+    }
+
     /** Connects these to the second switch, where they reach only each other. */
     public void cutOff(final List<Integer> others) {
         others.forEach(node -> connect(node, 1));
@@ -228,7 +285,7 @@ public final class Namespaces implements Hosts {
     }
 
     private static void require(final String command) {
-        ScenarioFailure.unless(status(command) == 0, command + " failed");
+        ScenarioFailure.unless(status("%s", command) == 0, command + " failed");
     }
 
     private static int status(final String format, final Object... arguments) {

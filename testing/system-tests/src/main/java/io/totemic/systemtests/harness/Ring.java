@@ -101,6 +101,13 @@ public class Ring extends Cluster {
         }
     }
 
+    /** Runs a command of {@code totemic}, such as {@code status}, where a node is. */
+    public final Commands.Output tool(final int node, final String... arguments) throws InterruptedException {
+        final List<String> command = new ArrayList<>(hosts.in(node));
+        command.addAll(Commands.totemic(arguments));
+        return Commands.run(command, directory());
+    }
+
     /** Starts {@code totemic node}. */
     @Override
     public NodeProcess startNode(final int node) {

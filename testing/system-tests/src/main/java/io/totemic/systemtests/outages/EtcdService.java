@@ -51,6 +51,7 @@ final class EtcdService extends Service {
                                 "--pdeathsig=KILL",
                                 "etcd",
                                 "--name=n" + node,
+                                "--data-dir=" + dataDirectory(node),
                                 "--listen-peer-urls=" + url(node, PEER_PORT),
                                 "--initial-advertise-peer-urls=" + url(node, PEER_PORT),
                                 "--listen-client-urls=" + url(node, CLIENT_PORT),
@@ -67,6 +68,12 @@ final class EtcdService extends Service {
 
     private String url(final int node, final int port) {
         return "http://" + hosts.address(node) + ":" + port;
+    }
+
+    /** Heartbeats and their answers are shorter, and a write with its value is longer. */
+    @Override
+    String dataPackets() {
+        return "-i eth0 -m length --length 200:65535";
     }
 
     @Override

@@ -10,7 +10,11 @@ enum Fault {
     CABLE("cable cut"),
     FREEZE("frozen"),
     PAUSE("paused for 2 s"),
-    LINK("link between the two others broken");
+    LINK("link between the two others broken"),
+    LATE_LINK("its round trip grows to 720 ms"),
+    HUNG_DISK("its disk hangs"),
+    FULL_DISK("its disk is full"),
+    LOST_DATA("it receives no data, only short packets");
 
     private final String words;
 
@@ -24,6 +28,16 @@ enum Fault {
 
     /** Whether the victim is certain to lose its locks. */
     boolean movesLocks() {
-        return this != PAUSE && this != LINK;
+        return this == KILL || this == CABLE || this == FREEZE;
+    }
+
+    /** Whether the victim still runs and answers. Such a fault lasts for a fixed time, with or without service. */
+    boolean isSickness() {
+        return this == LATE_LINK || this == LOST_DATA || needsDisks();
+    }
+
+    /** Whether each node needs a file system of its own. */
+    boolean needsDisks() {
+        return this == HUNG_DISK || this == FULL_DISK;
     }
 }

@@ -31,13 +31,15 @@ import picocli.CommandLine.Option;
 /** What the fault of one host of three costs a client on another, in Totemic and in etcd. */
 @Command(
         name = "outages",
-        description = "Kills, cuts off, freezes and pauses one host of three, and measures how long another cannot"
-                + " write, and when a lock moves. Compares with etcd. Needs root, ip and etcd.")
+        description = "Kills, cuts off, freezes and pauses one host of three, spoils its link and its disk, and"
+                + " measures how long another cannot write, and when a lock moves. Compares with etcd."
+                + " Needs root, loop devices, ip, iptables, gcc and etcd.")
 public final class OutagesScenario extends Scenario {
     private static final double LOCK_WITH_SILENCE_S = 2.2;
     private static final double LOCK_S = 9;
     private static final double GAP_WITH_SILENCE_S = 1.0;
     private static final double LINK_GAP_WITH_SILENCE_S = 1.5;
+    private static final double SICK_GAP_WITH_SILENCE_S = 3.0;
 
     private enum Column {
         SILENCE("silence: 900"),
@@ -67,7 +69,7 @@ public final class OutagesScenario extends Scenario {
     @Option(
             names = "--faults",
             split = ",",
-            defaultValue = "KILL,CABLE,FREEZE,PAUSE,LINK",
+            defaultValue = "KILL,CABLE,FREEZE,PAUSE,LINK,LATE_LINK,LOST_DATA,HUNG_DISK,FULL_DISK",
             description = "By default ${DEFAULT-VALUE}.")
     private List<Fault> faults;
 
@@ -121,19 +123,37 @@ public final class OutagesScenario extends Scenario {
         columns.stream().filter(column -> column != Column.ETCD).forEach(this::claim);
     }
 
+    /** The faults that need other cables or disks have clusters of their own, so that these distort no other row. */
     private List<Trial.Result> measure(final Column column) throws IOException, InterruptedException {
+        final List<Trial.Result> all = new ArrayList<>();
+        for (final boolean isSickness : List.of(false, true)) {
+            final List<Fault> some = faults.stream()
+                    .filter(fault -> fault.isSickness() == isSickness)
+                    .toList();
+            if (!some.isEmpty()) {
+                all.addAll(measure(column, some));
+            }
+        }
+        return all;
+    }
+
+    private List<Trial.Result> measure(final Column column, final List<Fault> some)
+            throws IOException, InterruptedException {
         try (Namespaces hosts = new Namespaces("totemic-outages-" + column, Service.NODES);
                 Service service = column == Column.ETCD
                         ? new EtcdService(hosts, isKept)
                         : new TotemicService(
                                 hosts, column == Column.DEFAULTS ? List.of() : List.of(column.words), isKept)) {
+            if (some.stream().anyMatch(Fault::needsDisks)) {
+                service.mountDisks();
+            }
             synchronized (starts) {
                 Cluster.nodes(Service.NODES).forEach(service::startNode);
                 service.awaitWhole(0);
             }
             final List<Trial.Result> all = new ArrayList<>();
-            for (int number = 0; number < repeats * faults.size(); number++) {
-                final Fault fault = faults.get(number % faults.size());
+            for (int number = 0; number < repeats * some.size(); number++) {
+                final Fault fault = some.get(number % some.size());
                 final Trial trial = new Trial(hosts, service, fault);
                 if (fault == Fault.KILL) {
                     synchronized (starts) {
@@ -144,7 +164,7 @@ public final class OutagesScenario extends Scenario {
                 }
                 final Trial.Result result = all.get(number);
                 report().say(
-                                "%-8s %-6s of node %d: %.2f s; lock %s; repair %.2f s; %d healthy singletons stopped",
+                                "%-8s %-9s of node %d: %.2f s; lock %s; repair %.2f s; %d healthy singletons stopped",
                                 column,
                                 fault,
                                 result.victim(),
@@ -174,7 +194,11 @@ public final class OutagesScenario extends Scenario {
                         column -> cell(of(column, Fault.CABLE, Fault.FREEZE, Fault.LINK)
                                 .mapToDouble(Trial.Result::repairGapS)))
                 + row("*its lock moves:* killed", column -> cell(locks(column, Fault.KILL)))
-                + row("*its lock moves:* cut or frozen", column -> cell(locks(column, Fault.CABLE, Fault.FREEZE)));
+                + row("*its lock moves:* cut or frozen", column -> cell(locks(column, Fault.CABLE, Fault.FREEZE)))
+                + (faults.stream().anyMatch(Fault::isSickness)
+                        ? "\nA late link, lost data and a bad disk last for " + Trial.SICKNESS_MS / 1000
+                                + " s, so that figure means no write at all.\n"
+                        : "");
     }
 
     private String row(final String name, final Function<Column, String> cell) {
@@ -225,6 +249,16 @@ public final class OutagesScenario extends Scenario {
     }
 
     private void claimGap(final Fault fault) {
+        if (fault.isSickness()) {
+            final double longestS = gaps(Column.SILENCE, fault).max().orElseThrow();
+            report().claim(
+                            longestS <= SICK_GAP_WITH_SILENCE_S,
+                            "SILENCE, %s: the longest is at most %.1f s: %.3f",
+                            fault,
+                            SICK_GAP_WITH_SILENCE_S,
+                            longestS);
+            return;
+        }
         final double gapS = median(gaps(Column.SILENCE, fault));
         final double limitS = fault == Fault.LINK ? LINK_GAP_WITH_SILENCE_S : GAP_WITH_SILENCE_S;
         report().claim(gapS <= limitS, "SILENCE, %s: the median is at most %.1f s: %.3f", fault, limitS, gapS);

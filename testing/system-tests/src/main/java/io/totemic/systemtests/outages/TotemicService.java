@@ -33,9 +33,16 @@ final class TotemicService extends Service {
     @Override
     public NodeProcess startNode(final int node) {
         final List<String> command = new ArrayList<>(hosts.in(node));
+        command.addAll(List.of("env", "STATE_DIRECTORY=" + dataDirectory(node)));
         command.addAll(Ring.child("outage-member", "-Xmx1g"));
         command.addAll(List.of("--config=" + configuration, "--node-id=" + node));
         return start(node, command);
+    }
+
+    /** Aeron's data stream, whose id is 16 bytes into the UDP payload. Tokens and control frames have another. */
+    @Override
+    String dataPackets() {
+        return "-p udp -m u32 --u32 0>>22&0x3C@24=0x01000000";
     }
 
     @Override

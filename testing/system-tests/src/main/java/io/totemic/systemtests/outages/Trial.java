@@ -6,6 +6,8 @@ package io.totemic.systemtests.outages;
 
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
@@ -13,6 +15,11 @@ import java.util.stream.IntStream;
 final class Trial {
     /** A pause takes so long, and a broken link at least: longer than etcd's election timeout can be. */
     private static final long BRIEF_FAULT_MS = 2_000;
+
+    /** A sickness lasts so long: longer than an exclusion takes at the default timeouts. */
+    static final long SICKNESS_MS = 15_000;
+
+    private static final Duration LATE_ONE_WAY = Duration.ofMillis(360);
 
     /** So many writes show that the service works. */
     private static final int CALM_WRITES = 30;
@@ -47,7 +54,7 @@ final class Trial {
         this.fault = fault;
     }
 
-    Result run(final int number) throws InterruptedException {
+    Result run(final int number) throws IOException, InterruptedException {
         chooseNodes(number);
         final ContestedLock lock = fault.movesLocks() && service instanceof TotemicService
                 ? ContestedLock.between(service.client(victim), service.client(observer))
@@ -56,10 +63,12 @@ final class Trial {
 
         final long beganNs = System.nanoTime();
         setFault(true);
-        if (!fault.movesLocks()) {
+        if (fault.isSickness()) {
+            Thread.sleep(SICKNESS_MS);
+        } else if (!fault.movesLocks()) {
             Thread.sleep(BRIEF_FAULT_MS);
         }
-        if (fault != Fault.PAUSE) {
+        if (fault != Fault.PAUSE && !fault.isSickness()) {
             awaitWrites();
         }
         final OptionalDouble lockS =
@@ -93,7 +102,7 @@ final class Trial {
         } while (victim != service.victim(number));
     }
 
-    private void setFault(final boolean isOn) throws InterruptedException {
+    private void setFault(final boolean isOn) throws IOException, InterruptedException {
         switch (fault) {
             case KILL -> {
                 if (isOn) {
@@ -105,6 +114,20 @@ final class Trial {
             case CABLE -> hosts.setCut(0, victim, Namespaces.Cut.CARRIER, isOn);
             case FREEZE, PAUSE -> service.process(victim).signal(isOn ? "STOP" : "CONT");
             case LINK -> hosts.setApart(victim, third, isOn);
+            case LATE_LINK -> {
+                if (isOn) {
+                    hosts.beginDelay(victim, LATE_ONE_WAY, service.directory());
+                } else {
+                    hosts.endDelay(victim);
+                }
+            }
+            case HUNG_DISK -> service.disk(victim).setFrozen(isOn);
+            case FULL_DISK -> service.disk(victim).setFull(isOn);
+            case LOST_DATA -> hosts.setDropping(victim, service.dataPackets(), isOn);
+        }
+        if (!isOn && fault.isSickness() && !service.process(victim).isAlive()) {
+            // As its service manager would: etcd ends when its disk is full.
+            service.startNode(victim);
         }
     }
 

@@ -4,7 +4,8 @@
  *
  * A switch that delays each packet; unlike netem it needs no module of the kernel.
  *     delay-switch MICROSECONDS PORT...
- * The host whose IPv4 address ends with N is at the Nth port. Everything else is flooded. Ends with its standard input.
+ * The host whose IPv4 address ends with N is at the Nth port. Everything else is flooded. With two ports it is a
+ * cable, which passes everything. Ends with its standard input.
  */
 #define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -50,7 +51,8 @@ static void require(int holds, const char *what) {
 
 static void forward(int wire, const struct packet *packet, const int *ports, int count) {
     const unsigned char *frame = packet->content.frame;
-    int is_unicast = !(frame[0] & 1) && (frame[TYPE_OFFSET] << 8 | frame[TYPE_OFFSET + 1]) == ETH_P_IP;
+    int is_unicast = count > 2 && !(frame[0] & 1) &&
+                     (frame[TYPE_OFFSET] << 8 | frame[TYPE_OFFSET + 1]) == ETH_P_IP;
     struct sockaddr_ll to = packet->from;
     for (int port = 0; port < count; port++) {
         if (ports[port] == packet->from.sll_ifindex || (is_unicast && frame[LAST_ADDRESS_BYTE] != port + 1)) continue;

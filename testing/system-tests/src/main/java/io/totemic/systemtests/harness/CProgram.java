@@ -2,10 +2,8 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.benchmarks.turns;
+package io.totemic.systemtests.harness;
 
-import io.totemic.systemtests.harness.Commands;
-import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
