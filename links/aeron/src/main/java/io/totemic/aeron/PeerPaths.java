@@ -41,6 +41,9 @@ final class PeerPaths {
         private int reportedBytes;
         private int impassablePings;
 
+        /** The most that was sent at once since the last answer to a ping. */
+        private int unconfirmedBytes;
+
         Peer(final PathSearch search, final long number) {
             this.search = search;
             this.number = number;
@@ -118,19 +121,26 @@ final class PeerPaths {
         return peers[node].pings.problem(nowNs);
     }
 
-    /** Sends the ping that {@link LinkHealth} has given this number. Returns the same as {@link LinkSocket#send}. */
+    /**
+     * Sends the ping that {@link LinkHealth} has given this number. It is short unless longer datagrams have just been
+     * sent, so that a link which stops passing those is left at once. Returns the same as {@link LinkSocket#send}.
+     */
     int ping(final int node, final long label, final long nowNs) {
         final Peer peer = peers[node];
         final long nonce = frames.draw();
         final long number = peer.number + peer.pings.add(nonce, label, nowNs);
-        final int sent = socket.send(frames.ping(ProbeFrames.PING_BYTES, number, nonce), addresses.of(node));
+        final int usedBytes = link.isPinged() && peer.isHeard ? Math.min(peer.unconfirmedBytes, usableBytes(node)) : 0;
+        final int sent = socket.send(
+                frames.ping(Math.max(ProbeFrames.PING_BYTES, usedBytes), number, nonce), addresses.of(node));
         link.meter(node).onSent(Kind.PING, 1, sent);
         return sent;
     }
 
     /** So many bytes of a stream were sent to the peer at once. */
     void onSent(final int node, final int bytes) {
-        peers[node].search.onSent(bytes);
+        final Peer peer = peers[node];
+        peer.search.onSent(bytes);
+        peer.unconfirmedBytes = Math.max(peer.unconfirmedBytes, bytes);
     }
 
     /**
@@ -233,6 +243,7 @@ final class PeerPaths {
             peer.search.onReturn(nowNs);
         }
         onHeard(node, source, nowNs);
+        peer.unconfirmedBytes = 0;
         peer.impassablePings = peer.search.isPassable() ? 0 : peer.impassablePings + 1;
         if (!link.isPinged()) {
             link.onRoundTrip(node, peer.pings.roundTripNs(ping, nowNs));

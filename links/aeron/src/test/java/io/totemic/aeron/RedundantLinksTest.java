@@ -296,4 +296,20 @@ final class RedundantLinksTest {
         awaitProblem(0, "check its MTU");
         assertCarried();
     }
+
+    @Test
+    void shouldLeaveALinkThatStopsPassingLongDatagramsBeforeItsPathIsSearchedAgain() throws IOException {
+        start(LinkMode.PASSIVE, 0, 1);
+        awaitState(0, LinkStatus.State.UP);
+        awaitState(1, LinkStatus.State.UP);
+        assertCarried();
+
+        carriedBytes[0] = 544;
+        await(() -> {
+            nodes.get(0).multicastData(LinkBench.frame(0, 1400), 0, 1400);
+            return state.find(1, NodeId.of(2)).orElseThrow().isUsed();
+        });
+
+        assertThat(state.find(0, NodeId.of(2)).orElseThrow().mtuBytes()).isGreaterThan(1400);
+    }
 }
