@@ -239,6 +239,7 @@ public final class Namespaces implements Hosts {
 
     /** Connects the node directly again. Packets that are under way are lost. */
     public void endDelay(final int node) throws InterruptedException {
+        ScenarioFailure.unless(ownSwitch.isAlive(), "the delay has ended too early" + ownSwitch.lastOutput());
         ownSwitch.kill();
         ownSwitch = null;
         // The bridge would go on sending to the port at which it has last seen the node.
