@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The corosync.conf of a simulated cluster, and settings derived from it. */
 final class SimulatedConfig {
@@ -64,8 +66,7 @@ final class SimulatedConfig {
         for (int i = 1; i <= nodes; i++) {
             text.append("node {\n nodeid: ")
                     .append(i)
-                    .append("\n ring0_addr: 127.0.0.")
-                    .append(i)
+                    .append(addressesOf(i, Integer.parseInt(totem.getOrDefault(Scenario.LINKS, "1"))))
                     .append("\n quorum_votes: ")
                     .append(totem.getOrDefault(Scenario.VOTES + i, "1"))
                     .append("\n}\n");
@@ -79,8 +80,15 @@ final class SimulatedConfig {
         return text.toString();
     }
 
+    private static String addressesOf(final int node, final int links) {
+        return IntStream.range(0, links)
+                .mapToObj(link -> "\n ring" + link + "_addr: 127.0." + link + "." + node)
+                .collect(Collectors.joining());
+    }
+
     private static boolean isElsewhere(final String key) {
         return key.equals(Scenario.GROUP_LIMITS)
+                || key.equals(Scenario.LINKS)
                 || key.equals(Scenario.SILENCE)
                 || key.equals(Scenario.ATTACKER)
                 || Scenario.isOfVotes(key);

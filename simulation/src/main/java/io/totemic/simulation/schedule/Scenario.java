@@ -56,6 +56,9 @@ public record Scenario(
     /** The key {@code silence} of section totemic. */
     public static final String SILENCE = "totemic.silence";
 
+    /** Key for the number of links between the nodes; 1 without it. */
+    public static final String LINKS = "nodelist.links";
+
     /** Highest number of nodes. */
     public static final int NODES_MAX = 64;
 

@@ -12,6 +12,7 @@ import io.totemic.simulation.histories.HistoryKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ final class HistoriesCommand implements Callable<Integer> {
 
     private static final double NS_PER_SECOND = 1e9;
     private static final int TEXT_MAX = 2_000;
+    private static final int PLAIN_NODES = 5;
 
     @Spec
     private CommandSpec specification;
@@ -42,11 +44,14 @@ final class HistoriesCommand implements Callable<Integer> {
     @Parameters(index = "0", description = "What the clients use: ${COMPLETION-CANDIDATES}.", paramLabel = "KIND")
     private HistoryKind kind;
 
+    @Option(names = "--nodes", description = "Number of nodes, 1 to 64; by default each seed draws it.")
+    private Integer nodes;
+
     @Option(
-            names = "--nodes",
-            defaultValue = "5",
-            description = "Number of nodes, 1 to 64; ${DEFAULT-VALUE} by default.")
-    private int nodes;
+            names = "--plain",
+            description = "Draw no settings from the seed: five nodes unless --nodes is given, one link, no silence,"
+                    + " no device. The named seeds of tests and the mutants run so.")
+    private boolean isPlain;
 
     @Option(names = "--seeds", defaultValue = "100", description = "Number of seeds; ${DEFAULT-VALUE} by default.")
     private int seeds;
@@ -71,10 +76,13 @@ final class HistoriesCommand implements Callable<Integer> {
             ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
         }
         final long beganNs = System.nanoTime();
-        new Histories(kind, nodes).run(from, seeds, this::onOutcome);
+        final OptionalInt fixed = nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
+        final Histories histories =
+                isPlain ? new Histories(kind, fixed.orElse(PLAIN_NODES)) : Histories.drawn(kind, fixed);
+        histories.run(from, seeds, this::onOutcome);
         System.out.printf(
-                "%d histories of a %s on %d nodes, %d failed, %.1f s%n",
-                run, kind, nodes, failed, (System.nanoTime() - beganNs) / NS_PER_SECOND);
+                "%d histories of kind %s, %d failed, %.1f s%n",
+                run, kind, failed, (System.nanoTime() - beganNs) / NS_PER_SECOND);
         counts.forEach((what, count) -> System.out.printf("  %,d %s%n", count, what));
         if (!failOversNs.isEmpty()) {
             Collections.sort(failOversNs);
@@ -91,13 +99,14 @@ final class HistoriesCommand implements Callable<Integer> {
 
     private boolean onOutcome(final Histories.Outcome outcome) {
         run++;
+        outcome.variation().traits().forEach(trait -> counts.merge("runs with " + trait, 1L, Long::sum));
         outcome.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
         failOversNs.addAll(outcome.failOversNs());
         if (!outcome.violations().isEmpty()) {
             failed++;
             final String text = String.join("\n  ", outcome.violations());
-            System.out.println(
-                    "seed " + outcome.seed() + " failed: " + text.substring(0, Math.min(text.length(), TEXT_MAX)));
+            System.out.println("seed " + outcome.seed() + " (" + outcome.variation() + ") failed: "
+                    + text.substring(0, Math.min(text.length(), TEXT_MAX)));
         }
         return true;
     }

@@ -46,10 +46,12 @@ final class CallerHistory implements History {
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final Set<String> mistakes = new LinkedHashSet<>();
     private boolean isOver;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     CallerHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
     }
 
     @Override
@@ -63,16 +65,23 @@ final class CallerHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         final MapSettings<Integer, Integer> inMemory =
                 MapSettings.of(Integer.class, Integer.class).withNewLife(NewLife.WHEN_COMPLETE);
         final MapSettings<Integer, Integer> settings = cluster.random().nextBoolean() ? inMemory.durable() : inMemory;
-        cluster.spawnOnEach("caller", node -> stepping(node, settings));
+        cluster.spawnOnEach("caller", node -> stepping(node, variation.applyTo(settings)));
         cluster.start().awaitOneRing().runFor(FIRST);
         if (cluster.random().nextInt(3) == 0) {
             cutOffABlockedHolder();
         }
-        final CarefulFaults faults = new CarefulFaults(cluster, node -> false, PAUSE_MAX_MS).aimedAtAgreements();
+        final CarefulFaults faults = new CarefulFaults(cluster, node -> false, PAUSE_MAX_MS)
+                .with(variation)
+                .aimedAtAgreements();
         faults.inject(FAULTS, () -> cluster.runFor(TAKEN_OVER));
         counts.putAll(faults.counts());
         isOver = true;

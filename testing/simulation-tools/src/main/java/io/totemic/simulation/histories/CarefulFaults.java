@@ -45,6 +45,7 @@ final class CarefulFaults {
     private Duration hastyUntil = Duration.ZERO;
     private boolean hasClockJumps;
     private boolean isAimed;
+    private SideFaults side;
 
     /**
      * Faults for this cluster.
@@ -57,6 +58,13 @@ final class CarefulFaults {
         this.random = cluster.random();
         this.isKnowing = isKnowing;
         this.pauseMaxMs = pauseMaxMs;
+        side = new SideFaults(cluster);
+    }
+
+    /** Adds the faults of this variation. Returns this object. */
+    CarefulFaults with(final Variation variation) {
+        side = new SideFaults(cluster, variation);
+        return this;
     }
 
     /** Lets the clocks of nodes jump, too. Returns this object. */
@@ -97,8 +105,10 @@ final class CarefulFaults {
             if (lot == 24) {
                 // Otherwise a node that does not hear its successor in the ring would keep missing that node's frames.
                 cluster.mend(cluster.all(), cluster.all());
+                side.end();
                 quiet.run();
             } else {
+                side.step();
                 injectOne(lot);
             }
         }

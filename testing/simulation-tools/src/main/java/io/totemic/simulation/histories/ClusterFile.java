@@ -53,21 +53,33 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
     }
 
     ClusterConfig config() {
-        final StringBuilder text = new StringBuilder("""
+        return config(Variation.plain(votes.size()));
+    }
+
+    /** With the links and the silence of this variation. */
+    ClusterConfig config(final Variation variation) {
+        final StringBuilder text =
+                new StringBuilder("""
                 totem {
-                    version: 2
-                    cluster_name: %s
-                    secauth: off
-                    token: 1000
-                    token_coefficient: 0
+                  version: 2
+                  cluster_name: %s
+                  secauth: off
+                  token: 1000
+                  token_coefficient: 0
+                  link_mode: %s
                 }
                 quorum {
-                    provider: corosync_votequorum
+                  provider: corosync_votequorum
                 }
                 nodelist {
-                """.formatted(name));
-        votes.forEach((node, own) -> text.append(
-                "node {\n nodeid: " + node + "\n ring0_addr: 127.0.0." + node + "\n quorum_votes: " + own + "\n}\n"));
-        return ClusterConfig.fromText(text + "}\n");
+                """.formatted(name, variation.keys().getOrDefault("link_mode", "passive")));
+        votes.forEach((node, own) -> text.append("node {\n nodeid: " + node + "\n ring0_addr: 127.0.0." + node
+                + (variation.links() == Variation.Links.ONE ? "" : "\n ring1_addr: 127.0.1." + node)
+                + "\n quorum_votes: " + own + "\n}\n"));
+        text.append("}\n");
+        if (variation.silenceMs() > 0) {
+            text.append("totemic {\n silence: " + variation.silenceMs() + "\n}\n");
+        }
+        return ClusterConfig.fromText(text.toString());
     }
 }

@@ -44,11 +44,12 @@ final class DurableFaults {
     }
 
     /** Runs the cluster for {@code duration} under faults. Then heals it, and starts all nodes and replicas. */
-    void inject(final Duration duration) {
+    void inject(final Duration duration, final SideFaults side) {
         final Duration end = cluster.now().plus(duration);
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
         while (cluster.now().compareTo(end) < 0) {
             cluster.runFor(Duration.ofMillis(1 + random.nextInt(INTERVAL_MAX_MS)));
+            side.step();
             injectOne(some(1).get(0));
         }
         cluster.heal();

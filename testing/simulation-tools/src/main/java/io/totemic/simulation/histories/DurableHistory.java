@@ -63,10 +63,12 @@ final class DurableHistory implements History {
     private State lastAnswered = lastSeen;
     private long calls;
     private boolean isOpen = true;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     DurableHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         catchUps = new CatchUps(cluster, "chain", counts);
         logBytes = 1L + cluster.random().nextInt(LOG_BYTES_MAX);
     }
@@ -82,6 +84,11 @@ final class DurableHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         final PerNode<DurableClient.Order> clients = cluster.spawnOnEach("client", node -> {
             replicaEnded(node.self());
@@ -89,7 +96,7 @@ final class DurableHistory implements History {
         });
         catchUps.mixBuilds();
         cluster.start();
-        new DurableFaults(cluster, clients, this).inject(FAULTS);
+        new DurableFaults(cluster, clients, this).inject(FAULTS, new SideFaults(cluster, variation));
         if (mistakes.isEmpty()) {
             cluster.awaitOneRing().runFor(SERVED);
             isOpen = false;

@@ -10,6 +10,9 @@ import java.util.SortedMap;
 /** One run of clients under faults. */
 interface History {
 
+    /** Says before {@link #run} how the cluster is configured. A history that is not told assumes plain settings. */
+    default void vary(final Variation variation) {}
+
     /** Runs the history, and returns the violations. */
     List<String> run();
 

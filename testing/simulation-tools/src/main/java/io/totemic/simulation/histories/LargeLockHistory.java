@@ -46,6 +46,11 @@ final class LargeLockHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        history.vary(drawn);
+    }
+
+    @Override
     public List<String> run() {
         final TransferFaults faults = new TransferFaults(cluster);
         return history.run(tables -> {

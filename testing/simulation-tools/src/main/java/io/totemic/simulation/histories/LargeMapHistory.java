@@ -82,6 +82,11 @@ final class LargeMapHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        history.vary(drawn);
+    }
+
+    @Override
     public List<String> run() {
         final TransferFaults faults = new TransferFaults(cluster);
         return history.run(MapSettings.of(KEYS, values).withLimitBytes((ENTRIES + 1L) * ENTRY_BYTES), maps -> {

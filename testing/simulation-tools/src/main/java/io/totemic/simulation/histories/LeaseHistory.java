@@ -74,10 +74,12 @@ final class LeaseHistory implements History {
     private final TreeSet<NodeId> holders = new TreeSet<>();
     private final TreeMap<NodeId, Duration> actingUntil = new TreeMap<>();
     private final TreeMap<NodeId, Duration> pausedUntil = new TreeMap<>();
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     LeaseHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         random = cluster.random();
         hasOldBuilds = random.nextInt(4) == 0;
         // Builds without promises need equal timers and clocks.
@@ -97,6 +99,11 @@ final class LeaseHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         count(
                 hasOldBuilds
@@ -108,7 +115,9 @@ final class LeaseHistory implements History {
         }
         cluster.spawnOnEach("holder", this::holder);
         cluster.start().runUntil("the lock is held", () -> !holders.isEmpty(), LAST);
+        final SideFaults side = new SideFaults(cluster, variation);
         for (int i = 0; i < FAULTS; i++) {
+            side.step();
             final Fault fault = any(List.of(Fault.values()));
             count("faults: " + fault.name().toLowerCase(Locale.ROOT).replace('_', ' '));
             inject(
@@ -184,7 +193,7 @@ final class LeaseHistory implements History {
 
     /** Draws the file of a node, and the build of its next start. */
     private void prepare(final NodeId node) {
-        final TreeMap<String, String> keys = new TreeMap<>();
+        final TreeMap<String, String> keys = new TreeMap<>(variation.keys());
         keys.put("token", Integer.toString(haveSameTimers ? commonTokenMs : any(TOKENS_MS)));
         if (!haveSameTimers) {
             // Otherwise one node would hold the token for longer than another waits for it.

@@ -65,10 +65,12 @@ final class LeasedReadHistory implements History {
     private final List<String> mistakes = new ArrayList<>();
     private Place latest = Place.NONE;
     private long writes;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     LeasedReadHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         random = cluster.random();
         isDurable = random.nextBoolean();
     }
@@ -84,6 +86,11 @@ final class LeasedReadHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         final MapSettings<String, Long> inMemory = MapSettings.of(String.class, Long.class);
         final MapSettings<String, Long> settings = (isDurable ? inMemory.durable() : inMemory).withLeasedReads();
@@ -95,10 +102,12 @@ final class LeasedReadHistory implements History {
                     return Behaviors.empty();
                 }));
         recover();
+        final SideFaults side = new SideFaults(cluster, variation);
         for (int i = 0; i < FAULTS; i++) {
             final Fault fault = Fault.values()[
                     i == 0 ? random.nextInt(2) : random.nextInt(Fault.values().length - (isDurable ? 0 : 1))];
             count("faults: " + fault.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            side.step();
             inject(fault, anyOf(cluster.all()));
             recover();
         }

@@ -52,6 +52,9 @@ final class LockHistory implements History {
     /** Less than the takeover delay, which is the sum of token timeout and consensus timeout. */
     private static final int SHORT_PAUSE_MAX_MS = 2_150;
 
+    /** With {@code silence}, a holder has 1 s to stop. */
+    private static final int SILENT_PAUSE_MAX_MS = 1_000;
+
     private static final int LONG_PAUSE_MAX_MS = 6_000;
 
     /** The start of a client on a node; a node that restarts has others. */
@@ -76,10 +79,13 @@ final class LockHistory implements History {
     private NodeId cutOff;
     private long clientNumbers;
     private boolean isClosed;
+    private boolean mayHaveStoodAside;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     LockHistory(final SimulatedCluster cluster, final boolean hasLongPauses) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         this.hasLongPauses = hasLongPauses;
         log = new LockLog(cluster);
         rings = new RingLog(cluster, knowing::contains);
@@ -98,18 +104,30 @@ final class LockHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         return run(tables -> {
-            final int pauseMaxMs = hasLongPauses ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS;
+            final int pauseMaxMs = hasLongPauses ? LONG_PAUSE_MAX_MS : shortPauseMaxMs();
             if (isHeldLong) {
                 cutOffAHolder(tables, pauseMaxMs);
             }
             final CarefulFaults faults = new CarefulFaults(cluster, node -> !isForgetful, pauseMaxMs)
+                    .with(variation)
                     .withClockJumps()
                     .aimedAtAgreements();
+            // A replica that stands aside loses its locks, and no longer knows the table.
+            mayHaveStoodAside = variation.hasBlockedReplicas();
             faults.inject(FAULTS, () -> cluster.runFor(QUIET));
             counts.putAll(faults.counts());
         });
+    }
+
+    private int shortPauseMaxMs() {
+        return variation.silenceMs() > 0 ? SILENT_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS;
     }
 
     /** Runs the history with other faults, after which the cluster must be healed and all nodes started. */
@@ -277,7 +295,10 @@ final class LockHistory implements History {
     void lost(final Client client, final String key) {
         final RingId since = log.grantedOn(client);
         // A node that is leaving counts as down, and tells its holders so.
-        if (since != null && cluster.view(client.node().value()).isUp() && rings.hasStayed(client.node(), since)) {
+        if (since != null
+                && cluster.view(client.node().value()).isUp()
+                && rings.hasStayed(client.node(), since)
+                && !mayHaveStoodAside) {
             mistakes.add("Kept: " + client + " loses " + key + " at " + cluster.now() + ", but was never away");
         }
         ended(client, key);

@@ -56,10 +56,12 @@ final class MapHistory implements History {
     private long refused;
     private long received;
     private boolean isClosed;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. {@code isReadLocally} plants reads that may be stale. */
     MapHistory(final SimulatedCluster cluster, final boolean isReadLocally) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         this.isReadLocally = isReadLocally;
     }
 
@@ -81,6 +83,11 @@ final class MapHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         final PerNode<Command<SortedMap<Integer, Long>, MapMachine.Change, Long>> replicas = cluster.spawnOnEach(
                 "replica",
@@ -99,14 +106,16 @@ final class MapHistory implements History {
                 "client",
                 node -> MapClient.create(
                         "client " + node.self(), replicas.on(node.self().value()), this));
-        if (cluster.random().nextInt(MIXED_BUILDS) == 0) {
-            // Some nodes are of a build that does not know witnesses.
+        if (cluster.random().nextInt(MIXED_BUILDS) == 0 && !variation.hasDevice()) {
+            // Some nodes are of a build that knows neither witnesses nor devices.
             cluster.all().asList().stream()
                     .filter(node -> cluster.random().nextInt(3) == 0)
                     .forEach(node -> cluster.act(new Action.Build(node, Capabilities.NONE)));
         }
         cluster.start().awaitOneRing().runFor(FIRST);
-        new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS).inject(FAULTS, () -> {});
+        new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
+                .with(variation)
+                .inject(FAULTS, () -> {});
         cluster.settle().runFor(LAST);
         isClosed = true;
         cluster.runFor(LAST);

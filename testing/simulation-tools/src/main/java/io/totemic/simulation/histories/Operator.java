@@ -45,6 +45,7 @@ final class Operator {
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final Tenants tenants;
+    private final Variation variation;
     private final DirectoryFaults directories;
     private final Consumer<String> count;
     private final Consumer<Duration> wait;
@@ -65,10 +66,12 @@ final class Operator {
             final SimulatedCluster cluster,
             final Tenants tenants,
             final OtherClusters others,
+            final Variation variation,
             final Consumer<String> count,
             final Consumer<Duration> wait) {
         this.cluster = cluster;
         this.tenants = tenants;
+        this.variation = variation;
         this.count = count;
         this.wait = wait;
         random = cluster.random();
@@ -299,7 +302,7 @@ final class Operator {
     }
 
     private void distribute(final Collection<Integer> hosts) {
-        final ClusterConfig config = file.config();
+        final ClusterConfig config = file.config(variation);
         hosts.forEach(node -> cluster.host(node).edit(config));
     }
 

@@ -31,20 +31,31 @@ final class PeopleHistory implements History {
     private static final int INTERVAL_MAX_MS = 1_500;
 
     private final SimulatedCluster cluster;
-    private final Tenants tenants;
-    private final Operator operator;
+    private final OtherClusters others;
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final ArrayDeque<Step> faults = new ArrayDeque<>();
+    private Tenants tenants;
+    private Operator operator;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     PeopleHistory(final SimulatedCluster cluster, final OtherClusters others) {
         this.cluster = cluster;
-        tenants = new Tenants(cluster, "own");
-        operator = new Operator(cluster, tenants, others, what -> counts.merge(what, 1L, Long::sum), this::runFor);
+        variation = Variation.plain(cluster.all().size());
+        this.others = others;
+    }
+
+    @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
     }
 
     @Override
     public List<String> run() {
+        tenants = new Tenants(cluster, "own", variation);
+        operator = new Operator(
+                cluster, tenants, others, variation, what -> counts.merge(what, 1L, Long::sum), this::runFor);
+        final SideFaults side = new SideFaults(cluster, variation);
         operator.nodes().forEach(operator::start);
         cluster.runFor(FIRST);
         if (cluster.random().nextBoolean()) {
@@ -58,6 +69,7 @@ final class PeopleHistory implements History {
         }
         while (cluster.now().compareTo(FIRST.plus(FAULTS)) < 0
                 && tenants.mistakes().isEmpty()) {
+            side.step();
             operator.act();
             runFor(Duration.ofMillis(1L + cluster.random().nextInt(INTERVAL_MAX_MS)));
         }

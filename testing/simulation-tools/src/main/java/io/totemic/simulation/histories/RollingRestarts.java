@@ -83,10 +83,12 @@ final class RollingRestarts implements History {
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private long greatest;
     private Duration lastDone = Duration.ZERO;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     RollingRestarts(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         random = cluster.random();
     }
 
@@ -101,6 +103,11 @@ final class RollingRestarts implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         final Count machine = new Count((int) Math.exp(random.nextDouble() * STATE_BYTES_MAX_LOG));
         final PerNode<Command<Long, Long, Long>> replicas = cluster.spawnOnEach(
@@ -109,10 +116,12 @@ final class RollingRestarts implements History {
         cluster.start().awaitOneRing().runFor(Duration.ofSeconds(1));
         final int nodes = cluster.all().size();
         final int crashedBeside = 1 + random.nextInt(nodes);
+        final SideFaults side = new SideFaults(cluster, variation);
         for (int node = 1; node <= nodes; node++) {
             if (random.nextBoolean()) {
                 cluster.runFor(Duration.ofMillis(random.nextInt(PAUSE_MAX_MS)));
             }
+            side.step();
             cluster.leave(node);
             if (node == crashedBeside) {
                 crashOneBeside(node);
@@ -122,6 +131,7 @@ final class RollingRestarts implements History {
                     .awaitOneRing();
             count("restarts", 1);
         }
+        side.end();
         if (random.nextInt(3) == 0) {
             restartAllAtOnce();
         }

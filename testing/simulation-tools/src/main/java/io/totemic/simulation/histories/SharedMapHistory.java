@@ -79,10 +79,12 @@ final class SharedMapHistory implements History {
     private int calls;
     private long values;
     private boolean isClosed;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. {@code isReadLocally} plants reads that may be stale. */
     SharedMapHistory(final SimulatedCluster cluster, final boolean isReadLocally) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         this.isReadLocally = isReadLocally;
         catchUps = new CatchUps(cluster, "totemic.map/shared", counts);
     }
@@ -98,9 +100,15 @@ final class SharedMapHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         return run(MapSettings.of(String.class, Long.class), maps -> {
             final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
+                    .with(variation)
                     .withClockJumps()
                     .aimedAtAgreements();
             faults.inject(FAULTS, () -> cluster.runFor(QUIET));
@@ -112,7 +120,9 @@ final class SharedMapHistory implements History {
     List<String> run(final MapSettings<String, Long> settings, final Consumer<PerNode<Command<String, Long>>> faults) {
         final RingLog rings = new RingLog(cluster, knowing::contains);
         final PerNode<Command<String, Long>> maps = cluster.spawnOnEach(
-                "map", node -> ReplicatedMap.create(node, "shared", settings.withPatience(PATIENCE)));
+                "map",
+                node -> ReplicatedMap.create(
+                        node, "shared", variation.applyTo(settings).withPatience(PATIENCE)));
         cluster.spawnOnEach("client", node -> {
             knowing.remove(node.self());
             followed.remove(node.self());

@@ -59,10 +59,12 @@ final class SingletonHistory implements History {
     private long longestDoubleNs;
     private long settledRings;
     private Duration doubleSince;
+    private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
     SingletonHistory(final SimulatedCluster cluster, final boolean hasLongPauses) {
         this.cluster = cluster;
+        variation = Variation.plain(cluster.all().size());
         this.hasLongPauses = hasLongPauses;
     }
 
@@ -82,6 +84,11 @@ final class SingletonHistory implements History {
     }
 
     @Override
+    public void vary(final Variation drawn) {
+        variation = drawn;
+    }
+
+    @Override
     public List<String> run() {
         final PerNode<ClusterSingleton.Command<Object>> singletons = cluster.spawnOnEach(
                 "singleton",
@@ -98,6 +105,7 @@ final class SingletonHistory implements History {
                         // grow.
                         node -> !hasLongPauses && knowing.contains(node),
                         hasLongPauses ? LONG_PAUSE_MAX_MS : SHORT_PAUSE_MAX_MS)
+                .with(variation)
                 .inject(FAULTS, this::expectOneIfSettled);
         cluster.settle().runFor(QUIET);
         expectOne(cluster.all());

@@ -72,6 +72,7 @@ final class Tenants {
 
     private final SimulatedCluster cluster;
     private final String prefix;
+    private final MapSettings<String, String> settings;
     private final Map<Integer, Tenant> tenants = new TreeMap<>();
     private final Set<String> seen = new LinkedHashSet<>();
     private final List<String> mistakes = new ArrayList<>();
@@ -83,6 +84,11 @@ final class Tenants {
 
     /** For this cluster, whose keys begin with this prefix. */
     Tenants(final SimulatedCluster cluster, final String prefix) {
+        this(cluster, prefix, Variation.plain(cluster.all().size()));
+    }
+
+    Tenants(final SimulatedCluster cluster, final String prefix, final Variation variation) {
+        settings = variation.applyTo(MapSettings.of(TEXT, TEXT).durable().withPatience(Duration.ofSeconds(1)));
         this.cluster = cluster;
         this.prefix = prefix;
         cluster.spawnOnEach("tenant", node -> {
@@ -169,10 +175,7 @@ final class Tenants {
         private Tenant(final TotemicNode totemic, final ActorContext<Step> context, final TimerScheduler<Step> timers) {
             this.timers = timers;
             node = totemic.self().value();
-            map = ReplicatedMap.of(context.spawn(
-                    ReplicatedMap.create(
-                            totemic, GROUP, MapSettings.of(TEXT, TEXT).durable().withPatience(Duration.ofSeconds(1))),
-                    "map"));
+            map = ReplicatedMap.of(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
             table = context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
             totemic.quorum()
