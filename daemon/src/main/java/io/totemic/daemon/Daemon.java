@@ -29,6 +29,7 @@ import picocli.CommandLine.HelpCommand;
         footer = {
             "%nMore commands, each with its own --help:",
             "  simulate, histories   Run clusters in virtual time under faults.",
+            "  explore               Run fresh seeds of all kinds of simulation for a given time.",
             "  check-trace           Check the traces of real nodes.",
             "  example, bench, mutants, tla, fuzz   Need the source tree."
         })

@@ -19,6 +19,8 @@ public final class SimulationCommands implements CommandProvider {
             SimulateCommand::new,
             "histories",
             HistoriesCommand::new,
+            "explore",
+            ExploreCommand::new,
             "mutants",
             MutantsCommand::new,
             "check-trace",

@@ -1,2 +1,2 @@
-/** {@code totemic simulate}, {@code histories}, {@code mutants} and {@code check-trace}. */
+/** {@code totemic simulate}, {@code histories}, {@code explore}, {@code mutants} and {@code check-trace}. */
 package io.totemic.simulation.commands;
