@@ -80,6 +80,16 @@ public record Roster(SortedMap<NodeId, Integer> votes, int expectedVotes, TallyM
                         .anyMatch(nodes::contains);
     }
 
+    /** Whether the other roster has more nodes, and gives those of this one the same votes. */
+    boolean isExtendedBy(final Roster other) {
+        return other.votes.size() > votes.size() && other.votes.entrySet().containsAll(votes.entrySet());
+    }
+
+    /** Whether these nodes might be quorate by themselves. Options and devices can make less than a majority enough. */
+    boolean couldBeQuorate(final NodeSet nodes) {
+        return isMajority(nodes) || expectedVotes != votesOf(nodes()) || !modes.equals(TallyModes.PLAIN);
+    }
+
     /** Whether these are more than half of the nodes, whatever votes they have. */
     boolean hasMostOfItsNodes(final NodeSet nodes) {
         return 2 * nodes().and(nodes).size() > votes.size();

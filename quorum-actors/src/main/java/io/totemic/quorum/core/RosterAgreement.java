@@ -474,6 +474,11 @@ final class RosterAgreement {
             return RosterNotices.contest(members);
         }
         if (!(vetoes == null ? deciding() : current).isQuorate() && !mayChangeWithoutQuorum(roster)) {
+            if (vetoes != null && wanted.isExtendedBy(roster)) {
+                // The members may need the added nodes for quorum, and cannot hear them by their old files. Until they
+                // are quorate only the files change, as after a restart.
+                return roster.couldBeQuorate(roster.nodes().minus(wanted.nodes())) ? RosterNotices.ADDED_QUORUM : null;
+            }
             return RosterNotices.noChangeWithoutQuorum(explanation());
         }
         if (owesQuorumToDevice()) {

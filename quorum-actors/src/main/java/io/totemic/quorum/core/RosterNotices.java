@@ -66,6 +66,10 @@ final class RosterNotices {
                                 + " set-aside there, or totemic state adopt to keep it"));
     }
 
+    /** Why a ring without quorum does not take a file that adds so many votes. */
+    static final String ADDED_QUORUM = "there is no quorum here, and the added nodes could begin a cluster of their own"
+            + " beside the absent nodes. If those have this file too, restart this node with it";
+
     static String noChangeWithoutQuorum(final QuorumExplanation now) {
         return "nodes and votes can only change with quorum, and " + now.totalVotes() + " of " + now.expectedVotes()
                 + " votes are present. " + force(now) + ", and reload again";

@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation.check;
 
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** What votequorum reported to its subscribers, by process, and how the nodes were configured. */
 public final class QuorumTrace {
@@ -202,14 +205,29 @@ public final class QuorumTrace {
 
     /** Rings that were quorate by a majority of the configured votes, whatever else changed. */
     Set<RingId> majorities() {
+        final Set<ClusterId> settled = received.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.isQuorate() && each.status().roster().isSettled())
+                .map(each -> each.status().roster().cluster())
+                .collect(Collectors.toSet());
         final Set<RingId> rings = new HashSet<>();
         received.values()
                 .forEach(list -> list.forEach(each -> {
-                    if (each.isQuorate() && isMajority(each.status().explanation())) {
+                    if (each.isQuorate()
+                            && isMajority(each.status().explanation())
+                            && !isOfNewcomers(each.status().roster(), settled)) {
                         rings.add(each.ringId());
                     }
                 }));
         return rings;
+    }
+
+    /**
+     * Added nodes that are a majority by themselves begin a cluster of their own, and give it up when they meet the one
+     * that has grown. Only the operator, who starts them after the reload, puts their rings in an order with its rings.
+     */
+    private boolean isOfNewcomers(final AgreedRoster roster, final Set<ClusterId> settled) {
+        return hasChangingRosters && roster.number() == 1 && !settled.isEmpty() && !settled.contains(roster.cluster());
     }
 
     /** Whether this explanation rules out that another ring has a majority. */

@@ -60,6 +60,7 @@ final class Operator {
     private boolean isChanging;
     private CompletableFuture<ReloadResult> reload = new CompletableFuture<>();
     private Duration reloaded = Duration.ZERO;
+    private int reloader;
 
     /** Sets the hosts up. {@code wait} lets time pass, and {@code count} is told what was done. */
     Operator(
@@ -139,8 +140,10 @@ final class Operator {
             distribute(file.nodes());
             if (!cluster.up().isEmpty()
                     && (reload.isDone() || cluster.now().minus(reloaded).compareTo(APART) > 0)) {
+                restartIfTold();
                 reloaded = cluster.now();
-                reload = cluster.totemic(anyOf(cluster.up().asList()).value())
+                reloader = anyOf(cluster.up().asList()).value();
+                reload = cluster.totemic(reloader)
                         .reload()
                         .exceptionally(ended -> new ReloadResult.TryAgain(ended.getMessage()))
                         .toCompletableFuture();
@@ -149,6 +152,17 @@ final class Operator {
         for (final int node : file.nodes()) {
             obey(node, tenants.complaintsOf(node));
             start(node);
+        }
+    }
+
+    /** The advice holds once the other nodes have taken the file, which is when the added ones are started. */
+    private void restartIfTold() {
+        if (reload.getNow(null) instanceof ReloadResult.Refused refused
+                && refused.reasons().toString().contains("node " + reloader + ": there is no quorum here")
+                && startable.equals(file.nodes())
+                && startable.contains(reloader)) {
+            cluster.restart(reloader);
+            did("restarts that a node has asked for", reloader);
         }
     }
 

@@ -43,4 +43,13 @@ final class PeopleHistoryTest {
             return true;
         });
     }
+
+    /** A node without quorum refused the file that named the node through which it would have got quorum. */
+    @Test
+    void shouldGrowAlthoughANodeHasLostQuorumBeforeItsReload() {
+        new Histories(HistoryKind.PEOPLE, 5).run(8_812_104, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }

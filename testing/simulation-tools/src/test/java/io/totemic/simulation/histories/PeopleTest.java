@@ -119,6 +119,28 @@ final class PeopleTest {
         serve(1);
     }
 
+    /** Node 2 is on a ring with the added node, which node 1 cannot hear until it has the new file. */
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldTakeAFileThatAddsTheNodeThatIsNeededForQuorum(final SimulatedCluster simulated) {
+        begin(simulated, 1, 1);
+        final ClusterFile grown = ClusterFile.of("shop", 1, 1, 1);
+        edit(grown);
+        cluster.partition(SimulatedCluster.nodes(2, 3)).restart(2).start(3).runFor(A_WHILE);
+        cluster.join().runFor(A_WHILE).expectNotQuorate(1, 2, 3);
+
+        assertThat(reload(grown)).isInstanceOf(ReloadResult.Made.class);
+
+        serve(1, 2, 3);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldNotLetAMinorityAddNodesThatAreAQuorum(final SimulatedCluster simulated) {
+        begin(simulated, 1, 1);
+        cluster.kill(2).runFor(A_WHILE);
+
+        assertThat(reload(ClusterFile.of("shop", 1, 1, 3)).toString()).contains("Refused", "restart this node with it");
+    }
+
     @SimulatedTest(nodes = 2, seeds = 1)
     void shouldTakeBackANodeThatNeverCame(final SimulatedCluster simulated) {
         begin(simulated, 1);
