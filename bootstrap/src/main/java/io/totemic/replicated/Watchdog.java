@@ -124,12 +124,12 @@ final class Watchdog implements MemberListener {
     }
 
     private void onTick() {
-        if (isClosed) {
-            return;
+        if (!isClosed) {
+            vigil.onTick(isAnswered, steps.get(), isWindowFull(), effects);
+            effects.drainTo(this::apply);
         }
-        vigil.onTick(isAnswered, steps.get(), isWindowFull(), effects);
-        effects.drainTo(this::apply);
-        ward.resources.registration().stalled(vigil.isSick() ? List.of(finding()) : List.of());
+        // A replica that has ended has responded, and its status says why it has ended.
+        ward.resources.registration().stalled(!isClosed && vigil.isSick() ? List.of(finding()) : List.of());
     }
 
     private SickNode finding() {

@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,16 @@ final class PeopleHistoryTest {
     @Test
     void shouldGrowAlthoughANodeHasLostQuorumBeforeItsReload() {
         new Histories(HistoryKind.PEOPLE, 5).run(8_812_104, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
+    /** A replica that had been blocked found its file foreign, and its status still said that it did not respond. */
+    @Test
+    void shouldNameTheRemedyAfterAReplicaWasBlocked() {
+        Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(569_787_527_773L, 1, outcome -> {
+            assertThat(outcome.variation().hasBlockedReplicas()).isTrue();
             assertThat(outcome.violations()).isEmpty();
             return true;
         });
