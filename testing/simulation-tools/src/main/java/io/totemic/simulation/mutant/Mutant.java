@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * <p>There may be several pairs of original and replacement. After the mistake there may be further lines.
  * {@code profile: name} names the fault profile under which the mistake shows, if it is not the default one.
  * {@code scenario: name} names a file {@code <name>.scenario} in the same folder, which is run with each seed instead.
- * {@code history: kind} has histories of that kind run. {@code nodes: number} fixes the size of the cluster. {@code
- * survives: reason} says why no checker can find the mistake; then none may find it.
+ * {@code history: kind} has histories of that kind run with plain settings, and {@code history: kind, drawn} with
+ * settings from each seed. {@code nodes: number} fixes the size of the cluster. {@code survives: reason}
+ * says why no checker can find the mistake; then none may find it.
  *
  * @param name name of the file, without its ending
  * @param mistake the mistake, in one sentence

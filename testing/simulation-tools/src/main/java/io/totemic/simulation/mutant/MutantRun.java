@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
@@ -29,6 +30,8 @@ import java.util.function.LongFunction;
 final class MutantRun {
 
     static final String RESULT = "mutant-result";
+
+    private static final String DRAWN = ", drawn";
 
     /** No seed takes this long, except in an endless loop. */
     private static final long SEED_LIMIT_NS = 120_000_000_000L;
@@ -67,7 +70,11 @@ final class MutantRun {
     /** Runs seeds by the arguments of {@link #main}. Ends the JVM if one of them hangs. */
     static Result of(final String[] arguments) throws IOException {
         if (!arguments[5].isEmpty()) {
-            final Histories histories = new Histories(HistoryKind.named(arguments[5]), Integer.parseInt(arguments[0]));
+            final HistoryKind kind = HistoryKind.named(arguments[5].replace(DRAWN, ""));
+            final int nodes = Integer.parseInt(arguments[0]);
+            final Histories histories = arguments[5].endsWith(DRAWN)
+                    ? Histories.drawn(kind, OptionalInt.of(nodes))
+                    : new Histories(kind, nodes);
             final long from = Long.parseLong(arguments[1]);
             return new MutantRun(seed -> null).runHistories(histories, from, Integer.parseInt(arguments[2]));
         }
