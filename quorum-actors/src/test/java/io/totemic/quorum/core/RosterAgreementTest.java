@@ -7,6 +7,7 @@ package io.totemic.quorum.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.quorum.core.RosterHistory.Mistake;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,19 @@ class RosterAgreementTest {
             changes += history.changes();
         }
         assertThat(changes).as("changes of the roster").isGreaterThan(HISTORIES);
+    }
+
+    /** A node whose disk hangs forgets, when it crashes, each change that was agreed without its promise. */
+    @Test
+    void shouldNeverLetTwoRingsBeQuorateWhileDisksHang() {
+        // The vetoes of the nodes' files would hide nearly every mistake.
+        final Capabilities withoutVetoes = Capabilities.NONE.plus(Capability.OVERDUE_PLEDGES.number());
+        for (int seed = 0; seed < HISTORIES / 5; seed++) {
+            final RosterHistory history =
+                    new RosterHistory(seed, Mistake.NONE, withoutVetoes).withHungDisks(Clusters.range(1, 2 + seed % 3));
+
+            assertThat(history.run(2 * STEPS)).as("seed %s", seed).isNull();
+        }
     }
 
     /** In histories that need no promise, forgetting one does no harm: only these seeds are known to notice. */

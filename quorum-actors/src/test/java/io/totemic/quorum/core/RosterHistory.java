@@ -181,6 +181,7 @@ final class RosterHistory {
     private final List<Node> nodes = new ArrayList<>();
     private final Map<RingId, Map<Integer, String>> verdicts = new HashMap<>();
     private final StringBuilder log = new StringBuilder();
+    private NodeSet hung = NodeSet.EMPTY;
     private long ringSeq;
     private int changes;
     private String violation;
@@ -195,6 +196,12 @@ final class RosterHistory {
         }
     }
 
+    /** The disks of these nodes store nothing until the history settles. */
+    RosterHistory withHungDisks(final NodeSet withoutDisk) {
+        hung = withoutDisk;
+        return this;
+    }
+
     /** Runs it. Returns what was wrong, with the steps that led there; null if nothing was. */
     String run(final int steps) {
         nodes.forEach(Node::start);
@@ -206,7 +213,12 @@ final class RosterHistory {
                 case 2 -> reload();
                 case 3 -> crash();
                 case 4, 5 -> start();
-                case 6, 7, 8, 9, 10, 11, 12, 13, 14, 15 -> anyNode().write();
+                case 6, 7, 8, 9, 10, 11, 12, 13, 14, 15 -> {
+                    final Node node = anyNode();
+                    if (!hung.contains(node.id)) {
+                        node.write();
+                    }
+                }
                 default -> {
                     final Node node = anyNode();
                     if (node.isUp()) {
