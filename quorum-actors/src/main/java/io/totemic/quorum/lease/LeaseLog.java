@@ -4,18 +4,18 @@
  */
 package io.totemic.quorum.lease;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.quorum.lease.core.LeaseSettings;
 import io.totemic.quorum.silence.core.SilenceEffect;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes the log lines of the lease and of the failure detector, each only when it is news. */
 final class LeaseLog {
 
-    private static final Logger QUORUM = LoggerFactory.getLogger("totemic.QUORUM");
+    private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
 
     private boolean wasFragile;
     private boolean wasWaitLong;
