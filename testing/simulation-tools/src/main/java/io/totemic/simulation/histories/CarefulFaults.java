@@ -212,6 +212,9 @@ final class CarefulFaults {
         }
         final long left = cluster.up().asList().stream()
                 .filter(each -> !each.equals(node) && isKnowing.test(each))
+                // A node whose hand-over is slow still runs, but will take its state away.
+                .filter(each ->
+                        !cluster.totemic(each.value()).replicas().users().isLeaving())
                 .count();
         return left > cluster.all().size() / 2;
     }
