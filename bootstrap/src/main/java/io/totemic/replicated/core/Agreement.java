@@ -337,7 +337,12 @@ final class Agreement {
             return isEverybody() && isNewLife() && reports.any(Report::hadState);
         }
         final Version chosen = chosen();
-        return isEverybody() && reports.any(report -> report.version().isForgottenAfter(chosen));
+        // The others may have gone on without a replica that stood aside, even on the same ring.
+        final boolean mayBeBehind =
+                reports.ofChosen().allMatch(report -> report.provenance().mayBeBehind());
+        return isEverybody()
+                && reports.any(report -> report.version().isForgottenAfter(chosen)
+                        || (mayBeBehind && report.version().isForgottenBeside(chosen)));
     }
 
     /** The version of the state in a new life, which begins where this was decided. */

@@ -32,6 +32,7 @@ final class Durability {
     private boolean isRestarted;
     private boolean isOnDisks;
     private boolean hasStoodAside;
+    private boolean mayBeBehind;
 
     /** The version with which the current round began; null unless a durable state is in force here. */
     private Version begun;
@@ -67,8 +68,16 @@ final class Durability {
         return !isDurable() || (begun != null && confirmedIndex >= begun.index());
     }
 
-    Provenance provenance(final boolean hasServed) {
-        return new Provenance(origin, hasDisk, hasServed, isRestarted && isDurable(), replicas, hasStoodAside);
+    /** All members must judge a report alike, so it says nothing of absences beside a build that knows none. */
+    Provenance provenance(final boolean hasServed, final boolean knowsAbsences) {
+        return new Provenance(
+                origin,
+                hasDisk,
+                hasServed,
+                isRestarted && isDurable(),
+                replicas,
+                hasStoodAside,
+                mayBeBehind && knowsAbsences);
     }
 
     /** Whether entries up to this version wait for disks. */
@@ -83,6 +92,7 @@ final class Durability {
     /** The others continue on this ring without this replica. */
     void onAside() {
         hasStoodAside = true;
+        mayBeBehind = true;
     }
 
     /** The ring on which the replica has been is followed by another. */
@@ -100,6 +110,7 @@ final class Durability {
      */
     void onInForce(final Version version, final int durableReplicas, final ReplicaSet nodes) {
         hasStoodAside = false;
+        mayBeBehind = false;
         if (durableReplicas == 0) {
             isRestarted = false;
             return;

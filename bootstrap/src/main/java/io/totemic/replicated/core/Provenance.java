@@ -17,12 +17,19 @@ import java.util.Arrays;
  * @param replicas for a durable state, the number of replicas when it was last in force; otherwise 0
  * @param hasStoodAside whether the replica has missed rounds of the current ring; then it proves as little as a
  *     {@link Origin#REOPENED} one
+ * @param mayBeBehind whether it has stood aside since its state was last in force, on whichever ring
  */
 public record Provenance(
-        Origin origin, boolean hasDisk, boolean hasServed, boolean isRestarted, int replicas, boolean hasStoodAside) {
+        Origin origin,
+        boolean hasDisk,
+        boolean hasServed,
+        boolean isRestarted,
+        int replicas,
+        boolean hasStoodAside,
+        boolean mayBeBehind) {
 
     /** Of a replica that has nothing to do with disks, as in builds that know none. */
-    public static final Provenance MEMORY = new Provenance(Origin.VOLATILE, false, false, false, 0, false);
+    public static final Provenance MEMORY = new Provenance(Origin.VOLATILE, false, false, false, 0, false, false);
 
     /** Length of an encoded provenance. */
     static final int BYTES = 2 + Integer.BYTES;
@@ -62,7 +69,11 @@ public record Provenance(
 
     ByteBuffer encode(final ByteBuffer buffer) {
         return buffer.put(origin.number)
-                .put((byte) ((hasDisk ? 1 : 0) | (hasServed ? 2 : 0) | (isRestarted ? 4 : 0) | (hasStoodAside ? 8 : 0)))
+                .put((byte) ((hasDisk ? 1 : 0)
+                        | (hasServed ? 2 : 0)
+                        | (isRestarted ? 4 : 0)
+                        | (hasStoodAside ? 8 : 0)
+                        | (mayBeBehind ? 16 : 0)))
                 .putInt(replicas);
     }
 
@@ -70,12 +81,24 @@ public record Provenance(
         final Origin origin = Origin.of(buffer.get());
         final int flags = buffer.get();
         return new Provenance(
-                origin, (flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, buffer.getInt(), (flags & 8) != 0);
+                origin,
+                (flags & 1) != 0,
+                (flags & 2) != 0,
+                (flags & 4) != 0,
+                buffer.getInt(),
+                (flags & 8) != 0,
+                (flags & 16) != 0);
     }
 
     /** What the replica would report on the next ring. */
     Provenance onNextRing() {
         return new Provenance(
-                origin == Origin.REOPENED ? Origin.INTACT : origin, hasDisk, hasServed, isRestarted, replicas, false);
+                origin == Origin.REOPENED ? Origin.INTACT : origin,
+                hasDisk,
+                hasServed,
+                isRestarted,
+                replicas,
+                false,
+                mayBeBehind);
     }
 }

@@ -58,7 +58,8 @@ record Report(
                 member,
                 Version.UNKNOWN,
                 false,
-                new Provenance(Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0, false),
+                new Provenance(
+                        Provenance.Origin.DAMAGED, provenance.hasDisk(), provenance.hasServed(), true, 0, false, false),
                 new Counting(ReplicaSet.NONE, counting.replicas(), false),
                 List.of(),
                 false);

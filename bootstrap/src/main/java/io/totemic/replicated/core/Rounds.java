@@ -360,7 +360,7 @@ final class Rounds {
                 version,
                 isWitnessed,
                 settings.newLife(),
-                durability.provenance(storedLife != 0),
+                durability.provenance(storedLife != 0, attendance.isSupported()),
                 custody.counting(agreement.roster(), settings.replicas()),
                 ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
                 settings.hasLeasedReads()));

@@ -58,6 +58,11 @@ public record Version(long life, long epoch, long index, long lineage) implement
         return !isKnown() && lineage != 0 && (!other.isKnown() || compareEpochs(lineage, other.epoch) > 0);
     }
 
+    /** Whether this stands for a lost state that was last in force on the same ring as {@code other}. */
+    boolean isForgottenBeside(final Version other) {
+        return !isKnown() && other.isKnown() && lineage == other.epoch;
+    }
+
     /** Appends this version to the buffer. */
     public ByteBuffer encode(final ByteBuffer buffer) {
         return buffer.putLong(life).putLong(epoch).putLong(index).putLong(lineage);

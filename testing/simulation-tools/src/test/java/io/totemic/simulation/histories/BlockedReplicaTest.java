@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replicas of one node handle no messages, while the node stays on the ring. */
 final class BlockedReplicaTest {
@@ -183,16 +184,28 @@ final class BlockedReplicaTest {
         });
     }
 
-    @Test
-    void shouldNotVouchForWhatItHasMissed() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotVouchForWhatItHasMissed(final boolean isOnNextRing) {
         check(3, IN_MEMORY, () -> {
-            cluster.blockReplicas(3);
-            causeRound(2);
+            cluster.blockReplicas(3).await(maps.on(2).closeAsync(), LIMIT);
+            final ReplicatedMap<String, String> second = ReplicatedMap.open(cluster.totemic(2), "orders", IN_MEMORY);
+            cluster.runFor(A_WHILE);
             writeInTime(1, "new");
 
-            cluster.unblockReplicas(3).kill(1, 2).start(2).runFor(A_WHILE);
+            cluster.await(maps.on(1).closeAsync().thenCombine(second.closeAsync(), (one, other) -> one), LIMIT);
+            ReplicatedMap.open(cluster.totemic(1), "orders", IN_MEMORY);
+            ReplicatedMap.open(cluster.totemic(2), "orders", IN_MEMORY);
+            if (isOnNextRing) {
+                causeRound(2);
+            }
+            cluster.unblockReplicas(3).runFor(A_WHILE);
 
-            assertThat(cluster.totemic(3).replicas().areServing()).isFalse();
+            assertThat(cluster.totemic(3)
+                            .replicas()
+                            .reasonOf("totemic.map/orders")
+                            .orElse("it serves"))
+                    .contains("the most recent state was lost");
         });
     }
 
