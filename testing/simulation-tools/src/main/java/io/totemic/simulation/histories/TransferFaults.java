@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation.histories;
 
+import io.totemic.protocol.SickNode;
+import java.util.List;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -85,6 +87,10 @@ final class TransferFaults {
     }
 
     private boolean isServing(final NodeId node) {
+        final List<SickNode> sick = cluster.totemic(node.value()).replicas().sickNodes();
+        if (!sick.isEmpty()) {
+            throw cluster.failure("a long transfer is no sickness, but node " + node + " names " + sick, null);
+        }
         final var replicas = cluster.totemic(node.value()).replicas().status();
         return !replicas.isEmpty() && replicas.stream().allMatch(replica -> replica.isServing());
     }
