@@ -6,6 +6,7 @@ package io.totemic;
 
 import io.totemic.config.NodeConfig;
 import io.totemic.membership.MembershipStatus;
+import io.totemic.membership.core.StateName;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.codec.FrameFault;
@@ -44,6 +45,13 @@ public record ClusterView(
     /** The quorum decision on the current configuration. */
     public QuorumVerdict verdict() {
         return quorum.verdict();
+    }
+
+    /**
+     * Whether the node is on a ring whose members have finished their synchronisation, so that messages are delivered.
+     */
+    public boolean isSynchronised() {
+        return membership.state() == StateName.OPERATIONAL && verdict().state() != QuorumVerdict.State.PENDING;
     }
 
     /** Number of frames from outside that were dropped because of a fault. */

@@ -12,21 +12,30 @@ import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipSettings;
 import io.totemic.membership.core.SealReport;
 import io.totemic.membership.core.StateName;
+import io.totemic.membership.health.core.HealthCheck;
+import io.totemic.membership.health.core.HealthEffect;
+import io.totemic.membership.health.core.HealthTimers;
 import io.totemic.protocol.Alarm;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
-import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,7 +45,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
 
-/** The actor of the membership protocol of one node. All decisions are made by {@link MembershipFsm}. */
+/**
+ * The actor of the membership protocol of one node. {@link MembershipFsm} forms rings, and {@link HealthCheck} finds
+ * the nodes that hold them up.
+ */
 public final class MembershipActor extends AbstractBehavior<MembershipActor.Command>
         implements MembershipEffect.Handler {
 
@@ -57,6 +69,27 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     /** A merge detect was received. */
     public record MergeDetectReceived(MergeDetect message) implements Command {}
+
+    /** A beacon was received. */
+    public record BeaconReceived(Beacon beacon) implements Command {}
+
+    /**
+     * From the token holder: the ring has made no progress since {@code sinceNs}, and this node has been missing the
+     * same message since {@code missingSinceNs}. Each of the times is {@code Deadlines.NONE} if that is not so any
+     * longer.
+     */
+    public record RingStalled(RingId ringId, long sinceNs, long missingSinceNs) implements Command {}
+
+    /**
+     * From the lease.
+     *
+     * @param silenceNs the value of {@code totemic.silence} that is in force; 0 if none is
+     * @param isWaitingForDisk whether this node cannot synchronise its ring before a write has ended
+     * @param stalling the nodes that are kept out because they stall again and again
+     */
+    public record LeaseNews(long silenceNs, boolean isWaitingForDisk, NodeSet stalling) implements Command {
+        public static final LeaseNews NONE = new LeaseNews(0, false, NodeSet.EMPTY);
+    }
 
     /** From the retransmit tracker: node {@code from} sends on another ring. */
     public record ForeignFrameSeen(NodeId from, RingId ringId) implements Command {}
@@ -79,8 +112,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     /** Pulses show that exactly these nodes are not fit to return yet. */
     public record KeepOut(NodeSet nodes) implements Command {}
 
-    /** The quorum lease has run out on this ring, or needs another term. */
-    public record LeaseEnded(RingId ringId) implements Command {}
+    /** The quorum lease has run out on this ring, or else it needs another term. */
+    public record LeaseEnded(RingId ringId, boolean hasRunOut) implements Command {}
 
     /**
      * Allows all nodes that are quarantined because they were lost too often to join again at once. Sent when a
@@ -126,10 +159,14 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     private record RingSeqPersisted(long seq, Throwable failure) implements Command {}
 
+    private record StoreAgain() implements Command {}
+
     private record DeadlinesDue(long atNs) implements Command {}
 
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
+
+    private static final long STORE_AGAIN_NS = 1_000_000_000L;
 
     private MembershipSettings settings;
     private final RingTime time;
@@ -141,6 +178,15 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     private final MembershipLog log = new MembershipLog();
     private final Alarm alarm;
     private final Effects<MembershipEffect> effects = new Effects<>();
+    private final HealthCheck health;
+    private final Effects<HealthEffect> healthEffects = new Effects<>();
+    private final SicknessLog sickness = new SicknessLog();
+    private final Alarm storeAgain;
+    private LeaseNews lease = LeaseNews.NONE;
+
+    /** The sequence whose write has failed and is repeated. */
+    private OptionalLong unstoredSeq = OptionalLong.empty();
+
     private ActorRef<RingControl> tracker;
     private ActorRef<SealRing> holder;
     private ActorRef<LaterNodelist> adopter;
@@ -179,6 +225,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         watch = new StepWatch(probe);
         final ActorRef<Command> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new DeadlinesDue(time.nowNs())));
+        storeAgain = time.alarm(() -> self.tell(new StoreAgain()));
+        health = new HealthCheck(settings.self(), healthTimers(), fsm.view(false));
     }
 
     @Override
@@ -205,6 +253,20 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                         m -> step(
                                 MembershipInput.FOREIGN_MESSAGE,
                                 () -> fsm.onForeignMessage(m.from(), m.ringId(), time.nowNs(), effects)))
+                .onMessage(BeaconReceived.class, m -> {
+                    health.onBeacon(m.beacon(), time.nowNs());
+                    return checkHealth(time.nowNs());
+                })
+                .onMessage(RingStalled.class, this::onRingStalled)
+                .onMessage(LeaseNews.class, m -> {
+                    lease = m;
+                    health.onTimers(healthTimers());
+                    return checkHealth(time.nowNs());
+                })
+                .onMessage(StoreAgain.class, m -> {
+                    unstoredSeq.ifPresent(this::store);
+                    return this;
+                })
                 .onMessage(TokenLost.class, this::onTokenLost)
                 .onMessage(FailedToReceive.class, m -> {
                     TOTEM.error("FAILED TO RECEIVE");
@@ -215,10 +277,12 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                 .onMessage(
                         NodesSilent.class,
                         m -> step(MembershipInput.NODE_SILENT, () -> fsm.onSilent(m.nodes(), time.nowNs(), effects)))
-                .onMessage(
-                        LeaseEnded.class,
-                        m -> step(
-                                MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects)))
+                .onMessage(LeaseEnded.class, m -> {
+                    if (m.hasRunOut() && isOperationalOn(m.ringId())) {
+                        health.onEndingRing(time.nowNs());
+                    }
+                    return step(MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects));
+                })
                 .onMessage(KeepOut.class, m -> {
                     fsm.onKeptOut(m.nodes());
                     return this;
@@ -229,6 +293,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                 MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects)))
                 .onMessage(Readmit.class, m -> {
                     log.readmitted(fsm.readmit(time.nowNs()));
+                    health.onReadmit(time.nowNs());
                     return this;
                 })
                 .onMessage(NodeEnded.class, m -> {
@@ -263,6 +328,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                 .onMessage(SettingsChanged.class, m -> {
                     settings = m.settings();
                     fsm.onSettings(settings);
+                    health.onTimers(healthTimers());
                     return this;
                 })
                 .onMessage(GetStatus.class, m -> {
@@ -276,7 +342,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                     log.operationalEntered(),
                                     fsm.peers(),
                                     fsm.linkFaults(),
-                                    fsm.sharedCapabilities()));
+                                    fsm.sharedCapabilities(),
+                                    sickNodes()));
                     return this;
                 })
                 .onMessage(Leave.class, m -> {
@@ -299,19 +366,37 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     }
 
     private Behavior<Command> onTokenLost(final TokenLost lost) {
-        if (lost.ringId().equals(fsm.ringId()) && fsm.stateName() == StateName.OPERATIONAL) {
+        if (isOperationalOn(lost.ringId())) {
             log.tokenLost(settings);
+            health.onEndingRing(time.nowNs());
         }
         return step(MembershipInput.TOKEN_LOST, () -> fsm.onTokenLost(lost.ringId(), time.nowNs(), effects));
     }
 
+    private boolean isOperationalOn(final RingId ringId) {
+        return ringId.equals(fsm.ringId()) && fsm.stateName() == StateName.OPERATIONAL;
+    }
+
+    private Behavior<Command> onRingStalled(final RingStalled stalled) {
+        if (stalled.sinceNs() != Deadlines.NONE) {
+            health.onStalled(stalled.sinceNs(), stalled.missingSinceNs());
+        } else if (isOperationalOn(stalled.ringId())) {
+            health.onProgress();
+        }
+        return checkHealth(time.nowNs());
+    }
+
     private Behavior<Command> onRingSeqPersisted(final RingSeqPersisted persisted) {
-        // A node that cannot store ring sequences could reuse one after a crash, so it must stop.
-        Invariants.check(
-                persisted.failure() == null,
-                "ring sequence %s cannot be stored: %s",
-                Long.toHexString(persisted.seq()),
-                persisted.failure());
+        if (persisted.failure() != null) {
+            // The protocol goes on waiting: a node that used the sequence now could use it again after a crash.
+            if (unstoredSeq.isEmpty()) {
+                sickness.notStored(persisted.failure());
+            }
+            unstoredSeq = OptionalLong.of(persisted.seq());
+            storeAgain.set(time.nowNs() + STORE_AGAIN_NS);
+            return this;
+        }
+        unstoredSeq = OptionalLong.empty();
         return step(
                 MembershipInput.RING_SEQ_PERSISTED,
                 () -> fsm.onRingSeqPersisted(persisted.seq(), time.nowNs(), effects));
@@ -324,13 +409,17 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     private Behavior<Command> onDeadlinesDue(final long nowNs) {
         for (MembershipDeadline due = fsm.pollDeadline(nowNs); due != null; due = fsm.pollDeadline(nowNs)) {
             final MembershipDeadline deadline = due;
-            step(MembershipInput.of(deadline), () -> fsm.onDeadline(deadline, nowNs, effects));
+            apply(MembershipInput.of(deadline), () -> fsm.onDeadline(deadline, nowNs, effects));
         }
-        alarm.set(fsm.nextDeadlineNs());
-        return this;
+        return checkHealth(time.nowNs());
     }
 
     private Behavior<Command> step(final MembershipInput input, final Runnable call) {
+        apply(input, call);
+        return checkHealth(time.nowNs());
+    }
+
+    private void apply(final MembershipInput input, final Runnable call) {
         watch.begin(input, fsm.stateName());
         call.run();
         effects.drainTo(effect -> {
@@ -338,8 +427,46 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
             effect.applyTo(this);
         });
         watch.end(fsm.ringId());
-        alarm.set(fsm.nextDeadlineNs());
+    }
+
+    /** Lets the health check see what has changed, and sets the alarm for both cores. */
+    private Behavior<Command> checkHealth(final long nowNs) {
+        long healthNs = Deadlines.NONE;
+        if (fsm.isListening() && settings.capabilities().has(Capability.BEACONS)) {
+            health.onRing(fsm.view(lease.isWaitingForDisk()), nowNs);
+            healthNs = health.onTime(nowNs, healthEffects);
+            healthEffects.drainTo(this::apply);
+            sickness.sick(health.sickNodes());
+        }
+        alarm.set(Math.min(fsm.nextDeadlineNs(), healthNs));
         return this;
+    }
+
+    private void apply(final HealthEffect effect) {
+        if (effect instanceof HealthEffect.Send send) {
+            frames.sendBeacon(send.peers(), send.beacon());
+        } else if (effect instanceof HealthEffect.Exclude exclude) {
+            exclude.culprits().forEach(sickness::excluded);
+            final NodeSet nodes = NodeSet.copyOf(
+                    exclude.culprits().stream().map(SickNode::node).toList());
+            apply(MembershipInput.NODE_SILENT, () -> fsm.onSilent(nodes, time.nowNs(), effects));
+        } else if (effect instanceof HealthEffect.KeepOut keepOut) {
+            fsm.onUnfit(keepOut.nodes());
+        } else if (effect instanceof HealthEffect.Banned banned) {
+            sickness.banned(banned);
+            probe.quarantined(banned.culprit().node(), banned.holdNs());
+        }
+    }
+
+    private HealthTimers healthTimers() {
+        return HealthTimers.of(settings.tokenNs(), settings.consensusNs(), lease.silenceNs());
+    }
+
+    private List<SickNode> sickNodes() {
+        return Stream.concat(
+                        health.sickNodes().stream(),
+                        lease.stalling().asList().stream().map(node -> new SickNode(node, Symptom.STALLS)))
+                .toList();
     }
 
     @Override
@@ -385,8 +512,11 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     @Override
     public void persistRingSeq(final MembershipEffect.PersistRingSeq effect) {
+        store(effect.seq());
+    }
+
+    private void store(final long seq) {
         final ActorRef<Command> self = getContext().getSelf();
-        final long seq = effect.seq();
         MAIN.debug("Storing new sequence id for rings up to {}", Long.toHexString(seq));
         store.persist(seq, failure -> self.tell(new RingSeqPersisted(seq, failure)));
     }
@@ -420,5 +550,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     @Override
     public void stateEntered(final MembershipEffect.StateEntered effect) {
         log.entered(effect);
+        if (effect.state() == StateName.GATHER) {
+            health.onStalled(time.nowNs(), Deadlines.NONE);
+        }
     }
 }

@@ -6,6 +6,8 @@ package io.totemic.membership;
 
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -31,4 +33,7 @@ public interface MembershipFrames {
 
     /** Sends to one node. If {@code target} is this node, it receives the token in the next turn of the loop. */
     void sendCommitToken(NodeId target, CommitToken token);
+
+    /** Sends on the stream that the beacon names: on the data stream to all nodes, otherwise to {@code peers}. */
+    void sendBeacon(NodeSet peers, Beacon beacon);
 }

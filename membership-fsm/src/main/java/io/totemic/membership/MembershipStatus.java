@@ -11,6 +11,7 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SharedCapabilities;
+import io.totemic.protocol.SickNode;
 import java.util.List;
 
 /**
@@ -26,6 +27,7 @@ import java.util.List;
  * @param linkFaults faulty links that prevent rings from merging, in ascending order; detected only while a node calls
  *     from outside the ring or is quarantined
  * @param capabilities capabilities of the members
+ * @param sickNodes the nodes that run but would hold up the ring, as far as this node knows
  */
 public record MembershipStatus(
         StateName state,
@@ -36,7 +38,32 @@ public record MembershipStatus(
         long operationalEntered,
         List<PeerStatus> peers,
         List<LinkFault> linkFaults,
-        SharedCapabilities capabilities) {
+        SharedCapabilities capabilities,
+        List<SickNode> sickNodes) {
+
+    /** Creates a status without sick nodes. */
+    public MembershipStatus(
+            final StateName state,
+            final RingId ringId,
+            final RingId installedRingId,
+            final NodeSet members,
+            final long gatherEntered,
+            final long operationalEntered,
+            final List<PeerStatus> peers,
+            final List<LinkFault> linkFaults,
+            final SharedCapabilities capabilities) {
+        this(
+                state,
+                ringId,
+                installedRingId,
+                members,
+                gatherEntered,
+                operationalEntered,
+                peers,
+                linkFaults,
+                capabilities,
+                List.of());
+    }
 
     /** Creates a status without information about capabilities. */
     public MembershipStatus(

@@ -77,7 +77,13 @@ public enum Capability {
     PROVEN_PINGS(19),
 
     /** A change of nodes or votes does not wait for ever for a member that cannot store it. */
-    OVERDUE_PLEDGES(20);
+    OVERDUE_PLEDGES(20),
+
+    /**
+     * Nodes find out by beacons which of them holds up the ring, and leave that node out. The tokens of a node that has
+     * set {@code totemic.silence} are no promises.
+     */
+    BEACONS(21);
 
     private final int number;
 

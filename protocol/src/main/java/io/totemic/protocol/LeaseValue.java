@@ -5,7 +5,6 @@
 package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -55,8 +54,8 @@ public record LeaseValue(Basis basis, boolean isInForce, long untilNs) {
         return basis.takeover.isPresent() && ring.equals(basis.primary) && ring.equals(basis.installed);
     }
 
-    /** For how long no other part can be primary without this node, even if its ring has ended. */
-    public Duration protectionAt(final long nowNs) {
-        return nowNs < basis.notBeforeNs || nowNs >= untilNs ? Duration.ZERO : Duration.ofNanos(untilNs - nowNs);
+    /** For how long no other part can be primary without this node, even if its ring has ended; in ns. */
+    public long protectionNsAt(final long nowNs) {
+        return nowNs < basis.notBeforeNs || nowNs >= untilNs ? 0 : untilNs - nowNs;
     }
 }

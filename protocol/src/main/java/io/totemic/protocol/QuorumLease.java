@@ -58,7 +58,7 @@ public final class QuorumLease {
     public Duration remaining() {
         final LeaseValue value = term.value();
         final long nowNs = term.nowNs();
-        return value.isHeldAt(nowNs) ? value.protectionAt(nowNs) : Duration.ZERO;
+        return value.isHeldAt(nowNs) ? Duration.ofNanos(value.protectionNsAt(nowNs)) : Duration.ZERO;
     }
 
     /** Whether the lease is held, and this is its ring: what was granted on another ring may have passed on since. */

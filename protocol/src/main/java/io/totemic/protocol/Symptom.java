@@ -8,6 +8,33 @@ import java.util.Locale;
 
 /** How a node that still runs holds up the others. Later builds may add constants. */
 public enum Symptom {
+    /** Nothing arrives from the node. */
+    SILENT("does not answer", "check that it runs and can be reached"),
+
+    /** The node's answers take too long. */
+    LATE("answers too late", "check the delay and load of its links, or allow more time with totemic.silence or token"),
+
+    /** Many frames to or from the node are lost. */
+    LOSSY("loses many frames", "check its cables, switch ports and network cards"),
+
+    /** Tokens or control frames get through, but data frames do not. */
+    DATA_LOST("does not exchange data frames with other nodes", "check its multicast group, MTU and firewall"),
+
+    /** Other frames get through, but tokens do not. */
+    TOKENS_LOST("does not exchange tokens with other nodes", "check its links and firewall"),
+
+    /** The node is heard, but JOINs and other control frames do not get through in both directions. */
+    CONTROL_LOST("does not exchange control frames with other nodes", "check its links and firewall"),
+
+    /** The node calls a ring, but does not agree to join it. */
+    DOES_NOT_JOIN("does not agree on the members of the next ring", "it tries again by itself"),
+
+    /** The node's process stands still again and again. */
+    STALLS("stalls again and again", "look for long garbage collections, swapping or a lack of processor time"),
+
+    /** The node ends one ring after the other, although all members answer. */
+    ENDS_RINGS("ends one ring after the other", "compare its timeouts and its clock with those of the others"),
+
     /** The node's disk does not take the sequence number of a new ring. */
     RING_NOT_STORED("cannot store the sequence number of a new ring", "check the disk of its state directory"),
 

@@ -202,6 +202,13 @@ public final class DrivenRun {
         network.setLinkCut(link, from, to, isCut);
     }
 
+    /** Loses the data frames that are longer than this until {@link #heal}. */
+    public void loseLongData(final NodeSet from, final NodeSet to, final int maxBytes) {
+        disturbedUntilNs = Math.max(disturbedUntilNs, scheduling.nowNs());
+        needsHealing = true;
+        network.narrow(from, to, maxBytes);
+    }
+
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public void heal() {
         nodes.heal();

@@ -6,6 +6,7 @@ package io.totemic.simulation;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.membership.StateFiles;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,6 +15,13 @@ import java.util.TreeMap;
 @InternalApi
 public final class MemoryFiles implements StateFiles {
     private final TreeMap<String, byte[]> files = new TreeMap<>();
+
+    private boolean isFailing;
+
+    /** Lets all writes fail, as on a full disk, or ends that. */
+    void fail(final boolean isNowFailing) {
+        isFailing = isNowFailing;
+    }
 
     /** The files by their names, to be changed at will. */
     public SortedMap<String, byte[]> contents() {
@@ -26,7 +34,10 @@ public final class MemoryFiles implements StateFiles {
     }
 
     @Override
-    public void write(final String name, final byte[] content) {
+    public void write(final String name, final byte[] content) throws IOException {
+        if (isFailing) {
+            throw new IOException("No space left on device");
+        }
         files.put(name, content);
     }
 

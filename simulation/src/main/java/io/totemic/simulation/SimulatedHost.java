@@ -92,9 +92,19 @@ public final class SimulatedHost {
             if (name.startsWith(REPLICAS)) {
                 disk.replicas().put(name.substring(REPLICAS.length()), content);
             } else {
-                files.write(name, content.clone());
+                files.contents().put(name, content.clone());
             }
         });
+    }
+
+    /** Lets all writes to the state directory fail until the cluster is healed. */
+    public void fillDisk() {
+        files.fail(true);
+        disk.replicas().fail(true);
+    }
+
+    void heal() {
+        files.fail(false);
     }
 
     /** Why the last start has failed; empty if it has not. */

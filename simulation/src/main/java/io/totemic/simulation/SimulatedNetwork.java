@@ -47,6 +47,7 @@ final class SimulatedNetwork {
         private int cutLinks;
 
         private long busyUntilNs;
+        private int dataMaxBytes = Integer.MAX_VALUE;
 
         private Link(final LinkConditions conditions) {
             for (int i = 0; i < paths.length; i++) {
@@ -152,6 +153,11 @@ final class SimulatedNetwork {
         }
     }
 
+    /** Loses all data frames that are longer than this. */
+    void narrow(final NodeSet from, final NodeSet to, final int maxBytes) {
+        from.forEach(sender -> to.forEach(receiver -> links[sender.value()][receiver.value()].dataMaxBytes = maxBytes));
+    }
+
     void detach(final SimulatedLinks oldLinks) {
         final int node = oldLinks.self().value();
         if (attached[node] == oldLinks) {
@@ -206,6 +212,7 @@ final class SimulatedNetwork {
             for (final Link link : from) {
                 link.isCut = false;
                 link.cutLinks = 0;
+                link.dataMaxBytes = Integer.MAX_VALUE;
                 for (final Path path : link.paths) {
                     path.conditions = usual;
                 }
@@ -271,7 +278,7 @@ final class SimulatedNetwork {
             cut++;
             return;
         }
-        if (happens(conditions.lossPerMille())) {
+        if ((stream == FrameStream.DATA && length > link.dataMaxBytes) || happens(conditions.lossPerMille())) {
             lost++;
             return;
         }

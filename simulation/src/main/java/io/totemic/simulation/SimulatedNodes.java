@@ -197,6 +197,9 @@ final class SimulatedNodes {
         places.values().forEach(place -> {
             place.disk.heal();
             place.file.heal();
+            if (place.host != null) {
+                place.host.heal();
+            }
             place.slowness = 1;
             if (place.running != null) {
                 place.running.heal();

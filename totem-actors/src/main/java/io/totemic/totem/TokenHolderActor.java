@@ -15,6 +15,7 @@ import io.totemic.protocol.RingTime;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.HolderEffect;
 import io.totemic.totem.core.ServiceEvent;
+import io.totemic.totem.core.StallWatch;
 import io.totemic.totem.core.TokenHolder;
 import io.totemic.totem.core.TotemSettings;
 import java.util.concurrent.TimeUnit;
@@ -141,7 +142,11 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
 
     private Behavior<ProtocolMessage> applied() {
         effects.drainTo(HolderEffect::applyTo, this);
-        alarm.set(core.nextDeadlineNs());
+        final StallWatch.Report stall = core.stalls().poll(time.nowNs());
+        if (stall != null) {
+            membership.tell(new MembershipActor.RingStalled(stall.ringId(), stall.sinceNs(), stall.missingSinceNs()));
+        }
+        alarm.set(Math.min(core.nextDeadlineNs(), core.stalls().nextNs()));
         lease.rotated(core.ringId(), core.leaseSinceNs(), core.tokenCameNs(), core.leaseTermNs());
         if (core.leaseTermNs() != tokenNs || lease.termNs() != leaseNs) {
             tokenNs = core.leaseTermNs();

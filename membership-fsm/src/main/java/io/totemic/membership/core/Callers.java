@@ -43,7 +43,21 @@ final class Callers {
     boolean isJoinIgnored(final Join join, final long nowNs) {
         return !connectivity.isWanted(join.sender())
                 && !connectivity.isInvitation(join, nowNs)
+                && !isCallOfMajority(join, nowNs)
                 && isIgnored(join.sender(), nowNs);
+    }
+
+    /**
+     * Whether the JOIN invites this ring, a minority, into a majority. Its sender would wait for a node that ignored
+     * it.
+     */
+    private boolean isCallOfMajority(final Join join, final long nowNs) {
+        final NodeSet invited = join.procList().minus(join.failedList());
+        return fsm.judgesByProgress()
+                && !fsm.isMajorityRing()
+                && fsm.installedMembers().plus(fsm.self()).isSubsetOf(invited)
+                && fsm.isMajority(invited)
+                && !connectivity.isWaiting(join.sender(), nowNs);
     }
 
     /**

@@ -61,6 +61,7 @@ final class Connectivity {
     private Partner partner;
     private NodeSet announcedHeard = NodeSet.EMPTY;
     private NodeSet keptOut = NodeSet.EMPTY;
+    private NodeSet unfit = NodeSet.EMPTY;
 
     /** The members of the previous ring if this node has been alone since, and the sequence of that ring. */
     private NodeSet lost = NodeSet.EMPTY;
@@ -176,8 +177,22 @@ final class Connectivity {
         keptOut = nodes;
     }
 
+    void unfit(final NodeSet nodes) {
+        unfit = nodes;
+    }
+
+    /** The nodes that would hold up any ring, according to the health check. */
+    NodeSet unfit() {
+        return unfit;
+    }
+
+    /** Whether {@code node} is kept out for a reason other than a missing link. */
+    boolean isWaiting(final NodeId node, final long nowNs) {
+        return peers.containsKey(node) && isWaiting(peers.get(node), nowNs);
+    }
+
     private boolean isWaiting(final Peer peer, final long nowNs) {
-        return peer.isWaiting(nowNs) || keptOut.contains(peer.node());
+        return peer.isWaiting(nowNs) || keptOut.contains(peer.node()) || unfit.contains(peer.node());
     }
 
     /**

@@ -119,6 +119,14 @@ final class Gather extends MembershipState {
         }
     }
 
+    /** The candidates from outside that have not agreed, if all members have, or a majority. */
+    NodeSet unreadyStrangers() {
+        final NodeSet members = fsm.sets().candidates().and(fsm.installedMembers());
+        return members.isSubsetOf(consensus) || fsm.isMajority(consensus.and(members))
+                ? fsm.sets().candidates().minus(consensus).minus(fsm.installedMembers())
+                : NodeSet.EMPTY;
+    }
+
     private boolean isOfStranger(final NodeId node) {
         return !fsm.sets().procList().contains(node);
     }

@@ -4,6 +4,8 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.membership.health.core.RingOutline;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
@@ -58,6 +60,9 @@ import java.util.function.LongUnaryOperator;
  * effect until all members hear that node, for at most 1.6 s with the default {@code merge}; members that hear it
  * report this to the others. Its JOIN is processed when GATHER is entered, which may lead to COMMIT at once. In GATHER,
  * a commit token is deferred until all its members have been heard.
+ *
+ * <p>A ring with a majority drops the JOIN of an outsider that excludes one of its members. Nodes that the health check
+ * finds unfit count as quarantined, and are excluded at once if another node names them as candidates.
  *
  * <p>This class filters the inputs; the states and {@link RingFormation} act on them. Not thread-safe; called only by
  * the membership actor. Source: paper section 5.
@@ -204,6 +209,33 @@ public final class MembershipFsm {
     /** From now on, calls of these nodes are ignored because of their pulses. */
     public void onKeptOut(final NodeSet nodes) {
         formation.connectivity.keepOut(nodes);
+    }
+
+    /** From now on, these nodes are admitted to no ring, because they would hold it up. */
+    public void onUnfit(final NodeSet nodes) {
+        formation.connectivity.unfit(nodes);
+    }
+
+    /** Whether the protocol has started, and this node has not left. */
+    public boolean isListening() {
+        return formation.isListening();
+    }
+
+    /**
+     * What the health check needs to know.
+     *
+     * @param isWaitingForDisk whether something other than the ring sequence waits for the disk
+     */
+    public RingOutline view(final boolean isWaitingForDisk) {
+        final NodeSet configured = formation.settings().configured();
+        return new RingOutline(
+                formation.installedMembers(),
+                formation.sets().candidates(),
+                formation.state() instanceof Gather gather ? gather.unreadyStrangers() : NodeSet.EMPTY,
+                formation.understanding.thatMayHave(Capability.BEACONS, configured.minus(formation.self())),
+                configured.size(),
+                formation.judgesByProgress(),
+                isWaitingForDisk || formation.isWaitingForDisk());
     }
 
     /** Readmits all nodes that were excluded for a time because they were lost too often, and returns them. */

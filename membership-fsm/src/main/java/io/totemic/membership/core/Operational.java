@@ -31,6 +31,12 @@ final class Operational extends MembershipState {
         if (isStale || join.failedList().contains(fsm.self())) {
             return;
         }
+        if (!isMember
+                && fsm.isMajorityRing()
+                && !join.failedList().and(fsm.installedMembers()).isEmpty()) {
+            // The caller would not enter a ring with all members, so ending this one would gain nothing.
+            return;
+        }
         if (!isMember && fsm.callers().isTooSoon(join.sender(), nowNs)) {
             fsm.callers().putOff(join, nowNs);
             return;

@@ -5,10 +5,13 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.message.Join;
+import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -44,6 +47,17 @@ final class PeerCapabilities {
         if (!missing.isEmpty()) {
             out.add(new MembershipEffect.RingHeldDown(plan.ringId(), shared));
         }
+    }
+
+    /** Those of {@code nodes} that are not known to lack the capability. */
+    NodeSet thatMayHave(final Capability capability, final NodeSet nodes) {
+        NodeSet found = nodes;
+        for (final Map.Entry<NodeId, Capabilities> each : saidBy.entrySet()) {
+            if (!each.getValue().has(capability)) {
+                found = found.minus(each.getKey());
+            }
+        }
+        return found;
     }
 
     SharedCapabilities shared() {

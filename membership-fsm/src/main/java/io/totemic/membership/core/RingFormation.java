@@ -5,6 +5,7 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
@@ -210,6 +211,28 @@ final class RingFormation {
         return reservation.covers(attempt.seq());
     }
 
+    /** Whether the next ring, or the one that is being formed, needs a sequence that is not on disk yet. */
+    boolean isWaitingForDisk() {
+        return state != null && !reservation.covers(state instanceof Commit ? ringId.seq() : nextRingSeq());
+    }
+
+    /**
+     * Whether members may be excluded before the consensus timeout. That is safe only if promises protect their leases.
+     */
+    boolean judgesByProgress() {
+        final Capabilities ofRing = understanding.shared().ofRing();
+        return ofRing.has(Capability.BEACONS) && ofRing.has(Capability.PULSES);
+    }
+
+    /** Whether the last installed ring has most nodes of the nodelist. Such a ring decides whom it admits. */
+    boolean isMajorityRing() {
+        return judgesByProgress() && isMajority(installedMembers);
+    }
+
+    boolean isMajority(final NodeSet nodes) {
+        return 2 * nodes.size() > settings.configured().size();
+    }
+
     boolean areHeard(final NodeSet nodes) {
         return connectivity.areHeard(nodes);
     }
@@ -221,6 +244,29 @@ final class RingFormation {
 
     void merge(final Join join) {
         sets = sets.merge(join, self(), installedMembers);
+        if (judgesByProgress()
+                && !installedMembers.contains(join.sender())
+                && !sets.failedList().contains(join.sender())) {
+            settleDisagreement(join);
+        }
+        // Nodes that know nothing of a sick node would bring it along.
+        exclude(connectivity.unfit().and(sets.procList()).minus(installedMembers));
+    }
+
+    /**
+     * Differs from Corosync, where a node from another ring that has excluded somebody costs a consensus timeout,
+     * because nobody adopts its failed list. Here the list is adopted if one of the two sides is a majority, and if it
+     * names no member of this ring. A majority gives up a stranger that wants to drop its members.
+     */
+    private void settleDisagreement(final Join join) {
+        final boolean dropsMembers =
+                !join.failedList().and(sets.candidates()).and(installedMembers).isEmpty();
+        if (dropsMembers && isMajorityRing()) {
+            exclude(NodeSet.of(join.sender()));
+        } else if (!dropsMembers
+                && (isMajorityRing() || isMajority(join.procList().minus(join.failedList())))) {
+            exclude(join.failedList());
+        }
     }
 
     void mergeUnlessExcluded(final Join join) {
@@ -317,7 +363,11 @@ final class RingFormation {
         deadlines.cancelAll();
         addCandidate(self());
         final boolean isBegin = state == null || state instanceof Operational;
-        final List<Join> putOff = isBegin ? connectivity.putOffSince(nowNs - settings.joinPauseMaxNs()) : List.of();
+        // A caller has to answer a JOIN with the exclusion first, so its deferred one is of no use.
+        final boolean isLeftAlone =
+                reason == GatherReason.NODE_SILENT && sets.candidates().size() == 1;
+        final List<Join> putOff =
+                isBegin && !isLeftAlone ? connectivity.putOffSince(nowNs - settings.joinPauseMaxNs()) : List.of();
         if (isBegin) {
             connectivity.gatherBegins(nowNs);
             putOff.forEach(this::mergeUnlessExcluded);

@@ -5,6 +5,7 @@
 package io.totemic.protocol.codec;
 
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -48,6 +49,9 @@ public final class FrameCodec {
         if (message instanceof Nodelist nodelist) {
             return NodelistCodec.encode(nodelist, buffer, offset);
         }
+        if (message instanceof Beacon beacon) {
+            return BeaconCodec.encode(beacon, buffer, offset);
+        }
         if (message instanceof Pulse pulse) {
             return PulseCodec.encode(pulse, buffer, offset);
         }
@@ -72,6 +76,7 @@ public final class FrameCodec {
             case FrameLayout.TYPE_TOKEN_HOLD_CANCEL -> TokenHoldCancelCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_NODELIST -> NodelistCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_PULSE -> PulseCodec.decode(buffer, offset, order);
+            case FrameLayout.TYPE_BEACON -> BeaconCodec.decode(buffer, offset, order);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

@@ -27,6 +27,7 @@ public final class FrameLayout {
     public static final int TYPE_TOKEN_HOLD_CANCEL = 5;
     public static final int TYPE_NODELIST = 6;
     public static final int TYPE_PULSE = 7;
+    public static final int TYPE_BEACON = 8;
 
     /** Maximum number of nodes of a ring. */
     public static final int PROCESSOR_COUNT_MAX = 384;

@@ -40,6 +40,7 @@ public final class FrameSanity {
             case FrameLayout.TYPE_TOKEN_HOLD_CANCEL -> TokenHoldCancelCodec.check(buffer, offset, length);
             case FrameLayout.TYPE_NODELIST -> NodelistCodec.check(buffer, offset, length, order);
             case FrameLayout.TYPE_PULSE -> PulseCodec.check(buffer, offset, length, order);
+            case FrameLayout.TYPE_BEACON -> BeaconCodec.check(buffer, offset, length, order);
             default -> FrameFault.TYPE;
         };
     }

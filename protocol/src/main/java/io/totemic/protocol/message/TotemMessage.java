@@ -6,4 +6,4 @@ package io.totemic.protocol.message;
 
 /** A frame of the Totem protocol. */
 public sealed interface TotemMessage
-        permits OrfToken, RegularMessage, MergeDetect, Join, CommitToken, TokenHoldCancel, Nodelist, Pulse {}
+        permits OrfToken, RegularMessage, MergeDetect, Join, CommitToken, TokenHoldCancel, Nodelist, Pulse, Beacon {}

@@ -8,6 +8,8 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
 import io.totemic.protocol.message.Hearing;
@@ -38,7 +40,8 @@ final class TotemMessages {
                 commitTokens(),
                 holdCancels(),
                 nodelists(),
-                pulses());
+                pulses(),
+                beacons());
     }
 
     static Arbitrary<NodeId> nodes() {
@@ -119,6 +122,25 @@ final class TotemMessages {
         return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
                 .as((sender, proc, failed, ringSeq, capabilities) ->
                         new Join(sender, proc.minus(sender), failed.plus(sender), ringSeq, true, capabilities));
+    }
+
+    static Arbitrary<Beacon> beacons() {
+        final Arbitrary<Integer> any = Arbitraries.integers();
+        return Combinators.combine(
+                        nodes(),
+                        Arbitraries.of(Beacon.Channel.class),
+                        any,
+                        any,
+                        Arbitraries.of(Beacon.Request.class),
+                        Combinators.combine(nodes(), any, any, any)
+                                .as(Beacon.Receipt::new)
+                                .list()
+                                .ofMaxSize(8),
+                        Combinators.combine(nodes(), Arbitraries.of(BeaconCodec.SYMPTOMS))
+                                .as(SickNode::new)
+                                .list()
+                                .ofMaxSize(8))
+                .as(Beacon::new);
     }
 
     static Arbitrary<Pulse> pulses() {

@@ -15,12 +15,14 @@ import java.util.Optional;
 final class QuorumDevice {
 
     private static final long NEVER = Long.MAX_VALUE;
+    private static final long BRIEF_WAIT_NS = 500_000_000L;
 
     private DeviceSettings settings = new DeviceSettings(0, NEVER / 4, NEVER / 4);
     private String name;
     private int flags;
     private long deadlineNs = NEVER;
     private boolean isAwaited;
+    private long briefWaitEndNs = NEVER;
 
     /** A device that is no longer configured has no votes. It may poll until its daemon is stopped. */
     void configure(final Optional<DeviceSettings> configured) {
@@ -88,14 +90,30 @@ final class QuorumDevice {
         return wrong;
     }
 
-    /** A configuration begins. If the device is alive, it must poll again, and the synchronisation waits for it. */
-    void beginSync(final long nowNs) {
+    /**
+     * A configuration begins. If the device is alive, it must poll again, and the synchronisation waits for it.
+     *
+     * @param isNeeded false if the members have quorum without the device. They then wait only briefly, because the
+     *     server of the device waits for every node that reaches it, including a sick one
+     */
+    void beginSync(final boolean isNeeded, final long nowNs) {
         isAwaited = settings.votes() > 0 && (flags & NodeFlags.DEVICE_ALIVE) != 0;
         // A vote is for one ring.
         set(NodeFlags.DEVICE_CAST_VOTE, false);
         if (isAwaited) {
             deadlineNs = nowNs + settings.syncTimeoutNs();
         }
+        briefWaitEndNs = isAwaited && !isNeeded ? nowNs + BRIEF_WAIT_NS : NEVER;
+    }
+
+    /** Ends the wait for a device that is not needed, if that is due. Returns whether it was. */
+    boolean endBriefWait(final long nowNs) {
+        if (nowNs < briefWaitEndNs) {
+            return false;
+        }
+        briefWaitEndNs = NEVER;
+        isAwaited = false;
+        return true;
     }
 
     /** Marks the device as dead if it has not polled in time. Returns whether its deadline expired. */
@@ -142,6 +160,6 @@ final class QuorumDevice {
     }
 
     long deadlineNs() {
-        return deadlineNs;
+        return isAwaited ? Math.min(deadlineNs, briefWaitEndNs) : deadlineNs;
     }
 }

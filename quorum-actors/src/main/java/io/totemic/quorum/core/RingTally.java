@@ -116,8 +116,15 @@ public final class RingTally {
         deviceReports = settings.hasProvider() && capabilities.has(Capability.QUORUM_DEVICES)
                 ? new DeviceReports(self, ringId.seq())
                 : null;
-        device.beginSync(nowNs);
+        device.beginSync(needsDevice(), nowNs);
         contributeWhenReady(out);
+    }
+
+    private boolean needsDevice() {
+        final Roster roster = countedBy().roster();
+        final long expected = Math.max(
+                roster.votesOf(roster.nodes()) + device.votes(), own.nodeInfo().expectedVotes());
+        return 2L * roster.votesOf(members) <= expected;
     }
 
     private void contributeWhenReady(final Effects<QuorumEffect> out) {
@@ -475,6 +482,9 @@ public final class RingTally {
         }
         if (device.expire(nowNs)) {
             reportDevice(out);
+            contributeWhenReady(out);
+        }
+        if (device.endBriefWait(nowNs)) {
             contributeWhenReady(out);
         }
     }

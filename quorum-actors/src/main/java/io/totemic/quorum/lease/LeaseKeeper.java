@@ -49,6 +49,7 @@ public final class LeaseKeeper {
     private final Effects<Pulses.Send> sends = new Effects<>();
     private final Effects<SilenceEffect> verdicts = new Effects<>();
     private Optional<BarrierCommand> announcement = Optional.empty();
+    private MembershipActor.LeaseNews told = MembershipActor.LeaseNews.NONE;
 
     /** The keeper of a node that starts. */
     public LeaseKeeper(final LeaseEnvironment environment, final RingTime time, final ActorRef<LeaseCommand> self) {
@@ -183,7 +184,7 @@ public final class LeaseKeeper {
 
     /** For how long no other part can be primary without this node, unless the lease is renewed. */
     public Duration remaining() {
-        return term.value().protectionAt(time.nowNs());
+        return Duration.ofNanos(term.value().protectionNsAt(time.nowNs()));
     }
 
     /** Does what is due; called after each input. Returns when to call it again. */
@@ -198,7 +199,17 @@ public final class LeaseKeeper {
         verdicts.drainTo(this::apply);
         final long leaseNs = lease.checkLapse(nowNs, effects);
         effects.drainTo(this::apply, barrier);
+        tellMembership();
         return Math.min(pulseNs, leaseNs);
+    }
+
+    private void tellMembership() {
+        final MembershipActor.LeaseNews news =
+                new MembershipActor.LeaseNews(lease.toleratedSilenceNs(), lease.isWaitingForDisk(), detector.banned());
+        if (!news.equals(told)) {
+            told = news;
+            environment.membership().tell(news);
+        }
     }
 
     private void publish() {
@@ -217,7 +228,7 @@ public final class LeaseKeeper {
             if (regroup.hasRunOut() && lease.isWatching()) {
                 log.runOut(silenceNs());
             }
-            environment.membership().tell(new MembershipActor.LeaseEnded(regroup.ringId()));
+            environment.membership().tell(new MembershipActor.LeaseEnded(regroup.ringId(), regroup.hasRunOut()));
         }
     }
 

@@ -236,6 +236,12 @@ public final class SimulatedCluster {
         return act(new Action.Degrade(from, to, List.of(FrameStream.values()), conditions));
     }
 
+    /** Drops the data frames from {@code from} to {@code to} that are longer than this, until the cluster is healed. */
+    public SimulatedCluster loseLongData(final NodeSet from, final NodeSet to, final int maxBytes) {
+        run.loseLongData(from, to, maxBytes);
+        return this;
+    }
+
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public SimulatedCluster heal() {
         run.heal();

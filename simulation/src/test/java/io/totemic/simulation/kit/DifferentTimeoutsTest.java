@@ -31,7 +31,11 @@ final class DifferentTimeoutsTest {
 
             final NodeSet alone = nodes(1 + cluster.random().nextInt(3));
             cluster.partition(alone, cluster.all().minus(alone)).runFor(Duration.ofSeconds(12));
-            cluster.join().awaitOneRing(Duration.ofMinutes(1));
+            // A node whose token timeout is shorter than the hold of another ends ring after ring, and is banned for
+            // it.
+            final Duration ban = Duration.ofNanos(Math.max(
+                    0, cluster.trace().quarantinedUntilNs() - cluster.now().toNanos()));
+            cluster.join().awaitOneRing(ban.plusMinutes(1));
         }
     }
 

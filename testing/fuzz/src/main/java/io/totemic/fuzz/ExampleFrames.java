@@ -7,8 +7,11 @@ package io.totemic.fuzz;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.RegularMessageCodec;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
@@ -65,6 +68,14 @@ final class ExampleFrames {
                         new Pulse.Echo(5, 6, 900, 4),
                         new Pulse.Suspects(MEMBERS, MEMBERS, NodeSet.of(ONE)),
                         List.of(9L)),
+                new Beacon(
+                        ONE,
+                        Beacon.Channel.TOKEN,
+                        2,
+                        7,
+                        Beacon.Request.WITNESS,
+                        List.of(new Beacon.Receipt(THREE, 5, 1, 0)),
+                        List.of(new SickNode(THREE, Symptom.LATE))),
                 new Nodelist(
                         ONE,
                         3,

@@ -113,6 +113,7 @@ public final class TokenHolder {
     TotemSettings settings;
     final SendQueue sendQueue;
     final Deadlines<HolderDeadline> deadlines = new Deadlines<>(HolderDeadline.class);
+    private final StallWatch stalls = new StallWatch();
     Ring ring;
     OrfToken savedToken;
 
@@ -154,6 +155,7 @@ public final class TokenHolder {
         ring.tokenCameNs = nowNs;
         lastTokenNs = nowNs;
         new TokenVisit(this, arrival, nowNs, out).run();
+        stalls.onToken(arrival, ring.isIdle(nowNs) ? nowNs + settings.timers().holdNs() : nowNs, nowNs);
     }
 
     /** The node has entered GATHER. */
@@ -171,6 +173,7 @@ public final class TokenHolder {
     public void onRecover(final RecoveryPlan plan, final List<OldFrame> encapsulated, final long nowNs) {
         stop();
         ring = new Ring(plan, encapsulated, settings, nowNs);
+        stalls.onRing(plan.ringId(), nowNs);
         awaitToken(nowNs);
     }
 
@@ -214,6 +217,7 @@ public final class TokenHolder {
     public void onSynchronised(final RingId ringId, final long nowNs, final Effects<HolderEffect> out) {
         if (ring != null && ring.isInstalled() && ring.ringId.equals(ringId)) {
             ring.isSynchronised = true;
+            stalls.onSynchronised();
             sendQueue.unblockApplication();
             wakeRing(nowNs, out);
         }
@@ -316,6 +320,11 @@ public final class TokenHolder {
         return settings.timers().tokenNs();
     }
 
+    /** Tells whether the ring makes progress. */
+    public StallWatch stalls() {
+        return stalls;
+    }
+
     /** Tokens accepted so far. */
     public long acceptedTokens() {
         return acceptedTokens;
@@ -381,6 +390,7 @@ public final class TokenHolder {
         }
         if (parkedVisit != null) {
             ring.idleWatch.reset(nowNs);
+            stalls.onTokenWanted(nowNs);
             new TokenVisit(this, parkedVisit, nowNs, out).resume();
         } else {
             fetchToken(nowNs, out);
@@ -409,6 +419,7 @@ public final class TokenHolder {
      * sent again soon.
      */
     private void wake(final long nowNs, final Effects<HolderEffect> out) {
+        stalls.onTokenWanted(nowNs);
         releaseToken(nowNs, out);
         if (deadlines.isArmed(HolderDeadline.TOKEN_RETRANSMIT)) {
             deadlines.set(HolderDeadline.TOKEN_RETRANSMIT, nowNs + ring.retransmission.onWoken());
@@ -417,6 +428,7 @@ public final class TokenHolder {
 
     private void stop() {
         ring = null;
+        stalls.onStop();
         savedToken = null;
         parkedVisit = null;
         leaseSinceNs = NEVER_NS;

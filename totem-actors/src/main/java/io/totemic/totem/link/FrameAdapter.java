@@ -9,6 +9,7 @@ import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.KnownIds;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -190,6 +191,8 @@ public final class FrameAdapter implements LoopDuty {
             membership.tell(new MembershipActor.MergeDetectReceived(mergeDetect));
         } else if (message instanceof Pulse pulse) {
             lease.tell(new PeerSignal.PulseReceived(pulse));
+        } else if (message instanceof Beacon beacon) {
+            membership.tell(new MembershipActor.BeaconReceived(beacon));
         } else if (message instanceof Nodelist nodelist) {
             membership.tell(new MembershipActor.NodelistReceived(nodelist));
         } else if (message instanceof TokenHoldCancel cancel) {

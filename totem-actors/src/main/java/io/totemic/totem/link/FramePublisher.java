@@ -7,12 +7,14 @@ package io.totemic.totem.link;
 import io.totemic.membership.MembershipFrames;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.FrameStreams;
 import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.codec.HandshakeCodec;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Handshake;
 import io.totemic.protocol.message.Join;
@@ -127,6 +129,17 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         for (int from = 0; from < nodelist.size(); from += NODES_IN_FRAME) {
             final int to = Math.min(from + NODES_IN_FRAME, nodelist.size());
             sendControl(target, new Nodelist(self, edition, nodelist.size(), nodelist.subList(from, to), cluster));
+        }
+    }
+
+    @Override
+    public void sendBeacon(final NodeSet peers, final Beacon beacon) {
+        switch (beacon.channel()) {
+            case DATA -> links.multicastData(buffer, 0, sealed(FrameStreams.DATA, beacon, EnvelopeCodec.EVERYBODY));
+            case TOKEN ->
+                peers.forEach(
+                        peer -> links.sendToken(peer, buffer, 0, sealed(FrameStreams.TOKEN, beacon, peer.value())));
+            case CONTROL -> peers.forEach(peer -> sendControl(peer, beacon));
         }
     }
 

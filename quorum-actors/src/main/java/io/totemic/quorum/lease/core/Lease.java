@@ -72,6 +72,12 @@ public final class Lease {
         /** Tokens do, and echoes while the token is late. */
         TOKENS_AND_ECHOES,
 
+        /**
+         * Only echoes do, for the term {@code token}. Some members have set {@code totemic.silence}, so their tokens
+         * are no promises, but the ring does not watch for silence.
+         */
+        ECHOES,
+
         /** Only echoes do, for the term {@code totemic.silence}, after which a node is excluded. */
         SILENCE
     }
@@ -99,6 +105,9 @@ public final class Lease {
 
     /** That of the last synchronised ring; 0 unless it watches for silence. */
     private long silenceNs;
+
+    /** Whether a member of the last synchronised ring promises nothing with its tokens. */
+    private boolean areTokensRefused;
 
     /** Null if the last quorum decision gave no lease. */
     private PrimaryRing primary;
@@ -216,6 +225,10 @@ public final class Lease {
         phase = hasRingEnded() ? phase : Phase.SYNCHRONISED;
         terms.forEach((member, each) -> promises.onNotice(member, each.noticeNs()));
         silenceNs = terms.size() == installed.members().size() ? Terms.silenceOf(terms.values()) : 0;
+        areTokensRefused = installed.members().size() > 1
+                && installed.members().asList().stream()
+                        .anyMatch(member -> !promisesByTokens(
+                                terms.containsKey(member) ? terms.get(member).silenceNs() : Long.MAX_VALUE));
         if (isWatching()) {
             promises.onWatched(nowNs + silenceNs + marginNs());
         }
@@ -254,16 +267,16 @@ public final class Lease {
         final boolean isNew = !restsOnInstalledRing();
         primary = new PrimaryRing(installed.ringId(), status.members(), rule, hasPromises(), isMajorityEnough);
         echoes.forget(node -> !primary.hasPromises() || !primary.members().contains(node));
-        final long termEndNs = nowNs + LeaseTerm.reliablePartNs(silenceNs);
+        final long termEndNs = nowNs + LeaseTerm.reliablePartNs(termNs());
         if (isWatching()) {
             // Otherwise the longer lease of an earlier ring would look like one that runs out.
             echoes.limit(termEndNs);
         }
         recount();
-        if (isNew && isWatching()) {
+        if (isNew && needsEchoes()) {
             firstEchoesDueNs = echoesUntilNs > nowNs ? LeaseTerm.PAST_NS : termEndNs;
         }
-        tokens.count(!isWatching());
+        tokens.count(!needsEchoes());
         isInForce = true;
     }
 
@@ -334,7 +347,7 @@ public final class Lease {
             phase = hasRingEnded() ? Phase.SUSPENDED : Phase.CONTRIBUTED;
         }
         contributedSilenceNs = settings.silenceNs();
-        promises.onContributed(installed.ringId().seq(), nowNs);
+        promises.onContributed(installed.ringId().seq(), promisesByTokens(contributedSilenceNs), nowNs);
         final Terms own = new Terms(
                 settings.silenceNs(),
                 settings.patienceNs(),
@@ -362,7 +375,7 @@ public final class Lease {
         if (phase != Phase.SYNCHRONISED || !hasPromisedLease() || !restsOnInstalledRing()) {
             return Deadlines.NONE;
         }
-        if (isWatching()) {
+        if (needsEchoes()) {
             return Math.max(echoesUntilNs, firstEchoesDueNs);
         }
         if (tokens.untilNs() == LeaseTerm.PAST_NS || installed.members().size() == 1) {
@@ -422,7 +435,7 @@ public final class Lease {
     }
 
     private boolean isProtected(final long nowNs) {
-        return !value().protectionAt(nowNs).isZero();
+        return value().protectionNsAt(nowNs) > 0;
     }
 
     private void recount() {
@@ -469,7 +482,34 @@ public final class Lease {
         if (!hasPromises()) {
             return Regime.TOKENS;
         }
-        return isWatching() ? Regime.SILENCE : Regime.TOKENS_AND_ECHOES;
+        if (isWatching()) {
+            return Regime.SILENCE;
+        }
+        return areTokensRefused ? Regime.ECHOES : Regime.TOKENS_AND_ECHOES;
+    }
+
+    private boolean needsEchoes() {
+        return regime() == Regime.SILENCE || regime() == Regime.ECHOES;
+    }
+
+    /**
+     * Whether the tokens of a member with this silence are promises. If they were, a ring that ends before it is
+     * synchronised would hold back the next one for {@code consensus}.
+     */
+    private boolean promisesByTokens(final long memberSilenceNs) {
+        return memberSilenceNs == 0 || !installed.capabilities().has(Capability.BEACONS);
+    }
+
+    /** Whether this node could contribute to its ring if only the longest promise were on disk. */
+    public boolean isWaitingForDisk() {
+        return votes.isPresent() && !longest.isStored();
+    }
+
+    /** The silence by which members are judged; 0 if this node has not set it, or its ring does not watch. */
+    public long toleratedSilenceNs() {
+        return regime() == Regime.ECHOES || (installed != null && regime() == Regime.TOKENS)
+                ? 0
+                : Math.max(silenceNs, settings.silenceNs());
     }
 
     /** Whether nodes are excluded for silence. */

@@ -41,19 +41,25 @@ final class Promises {
     private final TreeMap<NodeId, Promise> promises = new TreeMap<>();
     private final Deque<Long> endedLives = new ArrayDeque<>();
     private NodeSet peers = NodeSet.EMPTY;
+
+    /** Whether holders on the other members may go on until their notice after the last token is over. */
+    private boolean mayTokensCount;
+
     private boolean areTokensPromises;
 
     /** The last token of the ring that has ended arrived at this time. */
     void onLastToken(final long atNs, final LeaseSettings own) {
-        if (areTokensPromises && atNs != LeaseTerm.PAST_NS) {
+        if (mayTokensCount && atNs != LeaseTerm.PAST_NS) {
             for (final NodeId peer : peers) {
                 final Promise promise = promises.get(peer);
-                promise.untilNs = Math.max(promise.untilNs, atNs + own.consensusNs());
+                if (areTokensPromises) {
+                    promise.untilNs = Math.max(promise.untilNs, atNs + own.consensusNs());
+                }
                 // The peer may have reloaded the same longer timers as this node, and not have said so yet.
                 promise.stoppedNs = Math.max(promise.stoppedNs, atNs + Math.max(promise.noticeNs, own.noticeNs()));
             }
         }
-        areTokensPromises = false;
+        mayTokensCount = false;
     }
 
     /** A ring with these other members is installed. Returns those that have another process than before. */
@@ -89,9 +95,11 @@ final class Promises {
                 .map(Map.Entry::getValue);
     }
 
-    void onContributed(final long ringSeq, final long nowNs) {
-        // Other members may count the tokens before this node learns whether they do.
-        areTokensPromises = true;
+    /** This node has contributed to a ring, and has said whether its tokens are promises. */
+    void onContributed(final long ringSeq, final boolean promisesByTokens, final long nowNs) {
+        // Other members may act on the terms of the ring before this node learns them.
+        mayTokensCount = true;
+        areTokensPromises = promisesByTokens;
         promises.entrySet().removeIf(each -> !peers.contains(each.getKey()) && each.getValue().stoppedNs < nowNs);
         promises.forEach((node, promise) -> promise.sinceRingSeq =
                 peers.contains(node) ? OptionalLong.of(promise.sinceRingSeq.orElse(ringSeq)) : OptionalLong.empty());
@@ -99,7 +107,7 @@ final class Promises {
 
     /** No member counts tokens. One that gets no echo has stopped by this time. */
     void onWatched(final long stoppedNs) {
-        areTokensPromises = false;
+        mayTokensCount = false;
         for (final NodeId peer : peers) {
             promises.get(peer).stoppedNs = Math.max(promises.get(peer).stoppedNs, stoppedNs);
         }

@@ -97,7 +97,8 @@ public final class Pulses {
             ask(nowNs, out);
         }
         if (lease.isWatching() && lease.primary().isPresent()) {
-            detector.judge(lease.primary().get().rule(), lease.isAboutToBePrimary(), nowNs, verdicts);
+            detector.judge(
+                    lease.primary().get().rule(), nowNs < lease.untilNs(), lease.isAboutToBePrimary(), nowNs, verdicts);
         } else {
             detector.abstain(verdicts);
         }

@@ -34,6 +34,7 @@ public final class FailureDetector {
     private final Suspicions suspicions;
     private NodeSet members = NodeSet.EMPTY;
     private NodeSet keptOut = NodeSet.EMPTY;
+    private NodeSet banned = NodeSet.EMPTY;
 
     /**
      * The detector of a node that starts.
@@ -86,15 +87,21 @@ public final class FailureDetector {
      * Excludes and keeps out the nodes that deserve it.
      *
      * @param rule says which nodes are a majority
+     * @param hasLease whether a majority still promises to stay with this node
      * @param isDecisionPending whether the installed ring is about to become primary
      */
     public void judge(
             final PrimaryRule rule,
+            final boolean hasLease,
             final boolean isDecisionPending,
             final long nowNs,
             final Effects<SilenceEffect> out) {
         final Accusations now = suspicions.accusations(nowNs);
-        now.verdict(rule, !suspicions.isReadmitting(nowNs)).ifPresent(out::add);
+        // Without a lease, this node may be judging the members of a ring that the others have left long ago.
+        now.verdict(rule, !suspicions.isReadmitting(nowNs))
+                .filter(verdict -> hasLease || verdict.cause() == SilenceEffect.Cause.SILENT)
+                .ifPresent(out::add);
+        banned = now.own().stalling().minus(members);
         final NodeSet unfit = suspicions.keptOut(now, nowNs, out);
         // A process that returns before the quorum decision would suspend the holders on all nodes.
         keepOut(isDecisionPending ? unfit.plus(known().minus(members)) : unfit, out);
@@ -102,6 +109,7 @@ public final class FailureDetector {
 
     /** Keeps nobody out, because the ring does not watch for silence or is not primary. */
     public void abstain(final Effects<SilenceEffect> out) {
+        banned = NodeSet.EMPTY;
         keepOut(NodeSet.EMPTY, out);
     }
 
@@ -115,6 +123,11 @@ public final class FailureDetector {
     /** Whether the node is about to be excluded, so that the next ring would have to wait for a promise to it. */
     public boolean isAboutToBeExcluded(final NodeId node, final boolean isWatching, final long nowNs) {
         return suspicions.accusations(nowNs).aboutToBeExcluded(isWatching).contains(node);
+    }
+
+    /** The absent nodes that stall again and again. */
+    public NodeSet banned() {
+        return banned;
     }
 
     /** Whom this node suspects. */

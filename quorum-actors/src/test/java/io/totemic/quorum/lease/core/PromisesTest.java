@@ -31,6 +31,7 @@ class PromisesTest {
             no promise to another process      | contribute ask-other    | 0       | -          | -
             a token binds for consensus        | contribute token        | -       | 1400       | 1700
             the longer notice of a peer counts | contribute notice token | -       | 1400       | 3200
+            a node may refuse to be bound      | refuse-tokens token     | -       | -          | 1700
             no token binds before contributing | token                   | -       | -          | -
             no token binds on a watching ring  | contribute watch token  | -       | -          | 1900
             the end of the process frees       | contribute ask end      | 900     | -          | -
@@ -43,7 +44,8 @@ class PromisesTest {
         String grant = "-";
         for (final String event : events.split(" ")) {
             switch (event) {
-                case "contribute" -> promises.onContributed(4, 0);
+                case "contribute" -> promises.onContributed(4, true, 0);
+                case "refuse-tokens" -> promises.onContributed(4, false, 0);
                 case "ask" -> grant = ask(promises, 3, 900);
                 case "ask-long" -> grant = ask(promises, 3, 5000);
                 case "ask-other" -> grant = ask(promises, 33, 900);

@@ -1,0 +1,52 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership.health.core;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Keeps nodes out for a time if beacons cannot show whether they have recovered. The first ban of a node lasts 10 s,
+ * and each further one twice as long, up to 160 s.
+ */
+final class Bans {
+
+    static final long FIRST_NS = 10_000_000_000L;
+
+    private static final long LONGEST_NS = 16 * FIRST_NS;
+
+    private record Ban(Symptom symptom, long lengthNs, long untilNs) {}
+
+    private final TreeMap<NodeId, Ban> bans = new TreeMap<>();
+
+    /** Bans a node, and returns for how long. */
+    long ban(final SickNode culprit, final long nowNs) {
+        final Ban last = bans.get(culprit.node());
+        final boolean isForgiven = last == null || nowNs - last.untilNs > LONGEST_NS;
+        final long lengthNs = isForgiven ? FIRST_NS : Math.min(2 * last.lengthNs, LONGEST_NS);
+        bans.put(culprit.node(), new Ban(culprit.symptom(), lengthNs, nowNs + lengthNs));
+        return lengthNs;
+    }
+
+    /** Ends the bans of these nodes. A later ban is still longer. */
+    void lift(final Predicate<NodeId> isLifted, final long nowNs) {
+        bans.replaceAll((node, ban) ->
+                isLifted.test(node) ? new Ban(ban.symptom, ban.lengthNs, Math.min(ban.untilNs, nowNs)) : ban);
+    }
+
+    SortedMap<NodeId, Symptom> inForce(final long nowNs) {
+        final TreeMap<NodeId, Symptom> banned = new TreeMap<>();
+        bans.forEach((node, ban) -> {
+            if (nowNs < ban.untilNs) {
+                banned.put(node, ban.symptom);
+            }
+        });
+        return banned;
+    }
+}

@@ -1,0 +1,156 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership.health.core;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Symptom;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What this node and its witnesses find at one moment, and who is to blame by that.
+ *
+ * @param reports the findings of this node, and of each witness: a node that answers this one in time on all streams
+ * @param confessions what nodes say of themselves, including nodes that are no witnesses
+ */
+record Evidence(
+        NodeId self,
+        RingOutline ring,
+        SortedMap<NodeId, SortedMap<NodeId, Symptom>> reports,
+        SortedMap<NodeId, Symptom> confessions) {
+
+    /** Whether a ring with such a node is slow or unsteady, but still better than none. */
+    static boolean isTolerable(final Symptom symptom) {
+        return symptom == Symptom.LATE || symptom == Symptom.LOSSY || symptom == Symptom.ENDS_RINGS;
+    }
+
+    /** The nodes that a majority of the nodelist finds sick. */
+    SortedMap<NodeId, Symptom> ofMajority() {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
+        for (final SortedMap<NodeId, Symptom> report : reports.values()) {
+            report.forEach((node, symptom) -> {
+                if (ring.isMajority(accusersOf(node))) {
+                    found.putIfAbsent(node, own().getOrDefault(node, symptom));
+                }
+            });
+        }
+        return found;
+    }
+
+    /** The other nodes that say that they cannot go on, if a majority can go on without them. */
+    SortedMap<NodeId, Symptom> confessed() {
+        final SortedMap<NodeId, Symptom> found = ownFaults();
+        return canSpare(NodeSet.copyOf(found.keySet())) ? found : new TreeMap<>();
+    }
+
+    /** The confessions without those of missing data, which may be the fault of the sender. */
+    SortedMap<NodeId, Symptom> ownFaults() {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>(confessions);
+        found.values().removeIf(symptom -> symptom == Symptom.DATA_LOST);
+        return found;
+    }
+
+    /**
+     * The best guess if nobody is clearly to blame. It needs to be confirmed by waiting, since reports may be on their
+     * way.
+     */
+    SortedMap<NodeId, Symptom> suspected() {
+        final SortedMap<NodeId, Symptom> end = endOfAllBrokenPaths();
+        return end.isEmpty() ? causeOfMissingData() : end;
+    }
+
+    /** If some pairs of candidates do not reach each other, the one node without which all do. Of two, the higher. */
+    private SortedMap<NodeId, Symptom> endOfAllBrokenPaths() {
+        final TreeMap<NodeId, Symptom> ends = new TreeMap<>();
+        boolean isFirst = true;
+        for (final NodeId one : witnesses().and(ring.candidates())) {
+            for (final NodeId other : accusersOf(one).and(ring.candidates())) {
+                if (isFirst) {
+                    ends.put(one, reports.get(other).get(one));
+                    ends.put(other, reports.get(other).get(one));
+                    isFirst = false;
+                }
+                ends.keySet().retainAll(List.of(one, other));
+            }
+        }
+        // An end of a broken path cannot tell whether it is itself to blame, so a third node decides.
+        return ends.isEmpty() || ends.containsKey(self) || !canSpare(NodeSet.of(ends.lastKey()))
+                ? new TreeMap<>()
+                : new TreeMap<>(ends.tailMap(ends.lastKey()));
+    }
+
+    /**
+     * Beacons get through, but messages do not, for example because they are longer. If a minority misses messages, it
+     * does not receive. If all but a minority miss them, that minority is not heard.
+     */
+    private SortedMap<NodeId, Symptom> causeOfMissingData() {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
+        final NodeSet missing = NodeSet.copyOf(ring.candidates().asList().stream()
+                .filter(node -> confessions.get(node) == Symptom.DATA_LOST)
+                .toList());
+        if (!missing.isEmpty() && ring.candidates().isSubsetOf(witnesses())) {
+            final NodeSet culprits =
+                    ring.isMajority(missing) ? ring.candidates().minus(missing) : missing;
+            if (canSpare(culprits)) {
+                culprits.forEach(node -> found.put(node, Symptom.DATA_LOST));
+            }
+        }
+        return found;
+    }
+
+    /** With no majority to ask, the nodes with which this node cannot form a ring. */
+    SortedMap<NodeId, Symptom> lastResort() {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>(own());
+        if (!confessions.containsKey(self)) {
+            found.putAll(confessions);
+        }
+        found.values().removeIf(symptom -> isTolerable(symptom) || symptom == Symptom.SILENT);
+        return found;
+    }
+
+    /** The nodes that this node or another member of its ring finds sick. */
+    SortedMap<NodeId, Symptom> ofRing() {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
+        reports.forEach((witness, report) -> {
+            if (ring.members().contains(witness)) {
+                found.putAll(report);
+            }
+        });
+        found.putAll(own());
+        return found;
+    }
+
+    /**
+     * Whether a node is outside the ring although nobody finds fault with it. A sick member may be what keeps it out.
+     */
+    boolean isHealthyNodeOutside() {
+        return witnesses().minus(ring.members()).asList().stream()
+                .anyMatch(node -> accusersOf(node)
+                                .and(ring.members())
+                                .minus(NodeSet.copyOf(ofMajority().keySet()))
+                                .isEmpty()
+                        && !confessions.containsKey(node));
+    }
+
+    SortedMap<NodeId, Symptom> own() {
+        return reports.get(self);
+    }
+
+    private boolean canSpare(final NodeSet nodes) {
+        return !nodes.contains(self) && ring.isMajority(witnesses().minus(nodes));
+    }
+
+    private NodeSet witnesses() {
+        return NodeSet.copyOf(reports.keySet());
+    }
+
+    private NodeSet accusersOf(final NodeId node) {
+        return NodeSet.copyOf(reports.keySet().stream()
+                .filter(witness -> reports.get(witness).containsKey(node))
+                .toList());
+    }
+}

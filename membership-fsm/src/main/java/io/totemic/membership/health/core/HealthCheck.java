@@ -1,0 +1,450 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership.health.core;
+
+import io.totemic.protocol.Deadlines;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import io.totemic.protocol.message.Beacon;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the node that holds up the ring, has it excluded, and keeps it out until it is fit again. A mistake here costs
+ * a change of the ring, never safety.
+ *
+ * <pre>
+ * state        while                                       beacons ask for   excludes
+ * QUIET        none of the following holds                 no beacons        nobody
+ * ANSWERING    a witness asks                              nothing           as a witness does
+ * WITNESSING   a node that guards or examines asks         answers           a sick member that does harm: it ends
+ *                                                                            rings, or keeps a healthy node out
+ * GUARDING     this node is sick, or keeps out a sick one  witnesses         as a witness does
+ * EXAMINING    the ring has made no progress for a third   witnesses         every sick candidate, or else the best
+ *              of the deadline                                               guess
+ * </pre>
+ *
+ * <p>{@link PeerHealth} has the deadlines for each peer, and {@link Evidence} the rules of who is to blame. Each input
+ * is followed by {@link #onTime}. Not thread-safe. Source: {@code
+ * docs/decisions/0088-members-are-judged-by-progress.md}.
+ */
+public final class HealthCheck {
+
+    /** The rows of the table. */
+    enum State {
+        QUIET,
+        ANSWERING,
+        WITNESSING,
+        GUARDING,
+        EXAMINING
+    }
+
+    /** A sick node that has not been heard for so many deadlines is merely down. */
+    private static final int DEADLINES_UNTIL_DOWN = 10;
+
+    /** For how long a late node is tolerated once the ring has needed it. */
+    private static final long NEEDED_NS = 60_000_000_000L;
+
+    private final NodeId self;
+    private final TreeMap<NodeId, PeerHealth> peers = new TreeMap<>();
+    private final OwnHealth own = new OwnHealth();
+    private final Bans bans = new Bans();
+
+    /** The absent nodes that this node has found sick, and the last time at which each of them still was. */
+    private final TreeMap<NodeId, Probation> probations = new TreeMap<>();
+
+    private record Probation(Symptom symptom, long sickNs) {}
+
+    private HealthTimers timers;
+    private RingOutline ring;
+    private State state = State.QUIET;
+    private long stalledSinceNs = Deadlines.NONE;
+    private long answerUntilNs = PeerHealth.NEVER_NS;
+    private long witnessUntilNs = PeerHealth.NEVER_NS;
+    private long beaconNs;
+    private int beaconsSent;
+    private NodeSet suspected = NodeSet.EMPTY;
+    private long suspectedSinceNs;
+    private SortedMap<NodeId, Symptom> keptOut = new TreeMap<>();
+    private NodeSet needed = NodeSet.EMPTY;
+    private long neededUntilNs = PeerHealth.NEVER_NS;
+    private List<SickNode> sickNodes = List.of();
+
+    /** The health check of a node that starts. */
+    public HealthCheck(final NodeId self, final HealthTimers timers, final RingOutline ring) {
+        this.self = self;
+        this.timers = timers;
+        this.ring = ring;
+    }
+
+    /** The timeouts have changed. */
+    public void onTimers(final HealthTimers changed) {
+        timers = changed;
+    }
+
+    /** The membership protocol has made a step. */
+    public void onRing(final RingOutline view, final long nowNs) {
+        if (!view.members().equals(ring.members())) {
+            own.onOtherMembers();
+            final NodeSet joined = view.members().minus(ring.members());
+            probations.keySet().removeIf(joined::contains);
+            bans.lift(joined::contains, nowNs);
+            // With other nodes back, the ring may do without those that it needed.
+            needed = joined.isSubsetOf(needed) ? needed : NodeSet.EMPTY;
+        }
+        ring = view;
+        own.onDisk(view.isWaitingForDisk(), nowNs);
+    }
+
+    /**
+     * The ring has made no progress since {@code sinceNs}.
+     *
+     * @param missingSinceNs since when this node has been missing the same message; {@code Deadlines.NONE} if it misses
+     *     none
+     */
+    public void onStalled(final long sinceNs, final long missingSinceNs) {
+        stalledSinceNs = Math.min(stalledSinceNs, sinceNs);
+        own.onMissingData(missingSinceNs);
+    }
+
+    /** The ring is synchronised, and its messages are being delivered. */
+    public void onProgress() {
+        stalledSinceNs = Deadlines.NONE;
+        own.onMissingData(Deadlines.NONE);
+    }
+
+    /** This node ends its ring, because it misses the token or its lease has run out. */
+    public void onEndingRing(final long nowNs) {
+        final boolean doAllAnswer = ring.members().minus(self).asList().stream()
+                .allMatch(node -> peers.containsKey(node) && peers.get(node).isTimely(timers.roundTripNs(), nowNs));
+        if (doAllAnswer && ring.members().size() > 1) {
+            own.onRingEnded(timers, nowNs);
+        }
+    }
+
+    /** Absent nodes are needed. Those that are only late or banned may return; the others would stop the ring. */
+    public void onReadmit(final long nowNs) {
+        bans.lift(node -> true, nowNs);
+        if (!keptOut.isEmpty()) {
+            needed = needed.plus(NodeSet.copyOf(keptOut.keySet()));
+            neededUntilNs = nowNs + NEEDED_NS;
+        }
+    }
+
+    /** A beacon has arrived. */
+    public void onBeacon(final Beacon beacon, final long nowNs) {
+        if (ring.peers().contains(beacon.sender())) {
+            peer(beacon.sender(), nowNs).onBeacon(beacon, self, timers, nowNs);
+            if (beacon.request() == Beacon.Request.ANSWER) {
+                answerUntilNs = nowNs + timers.recentNs();
+            } else if (beacon.request() == Beacon.Request.WITNESS) {
+                witnessUntilNs = nowNs + timers.deadlineNs();
+            }
+        }
+    }
+
+    /** Does what is due. Returns when to call this again. */
+    public long onTime(final long nowNs, final Effects<HealthEffect> out) {
+        final State next = stateAt(nowNs);
+        if (next == State.QUIET) {
+            if (state != State.QUIET) {
+                state = next;
+                peers.clear();
+                suspected = NodeSet.EMPTY;
+                sickNodes = List.of();
+                keepOut(new TreeMap<>(), out);
+            }
+            return Math.min(examinationNs(), mayAsk() ? own.diskDeadlineNs(timers) : Deadlines.NONE);
+        }
+        if (state == State.QUIET) {
+            beaconNs = nowNs;
+        }
+        state = next;
+        if (state == State.EXAMINING) {
+            // A sick node may let the ring move now and then, and is found only if the evidence is kept meanwhile.
+            witnessUntilNs = nowNs + timers.deadlineNs();
+        }
+        if (nowNs >= beaconNs) {
+            if (state == State.ANSWERING || nowNs - beaconNs > timers.intervalNs()) {
+                // The others owe no answers to a node that does not ask, or that has stood still itself.
+                peers.values().forEach(peer -> peer.excuse(nowNs));
+            }
+            beaconNs = nowNs + timers.intervalNs();
+            peers.keySet().removeIf(node -> !ring.peers().contains(node));
+            ring.peers().forEach(node -> peer(node, nowNs));
+            judge(nowNs, out);
+        }
+        return beaconNs;
+    }
+
+    private State stateAt(final long nowNs) {
+        if (nowNs >= examinationNs()) {
+            return State.EXAMINING;
+        }
+        if (!probations.isEmpty()
+                || !bans.inForce(nowNs).isEmpty()
+                || (mayAsk() && own.symptom(timers, nowNs).isPresent())) {
+            return State.GUARDING;
+        }
+        if (nowNs < witnessUntilNs) {
+            return State.WITNESSING;
+        }
+        return nowNs < answerUntilNs ? State.ANSWERING : State.QUIET;
+    }
+
+    private long examinationNs() {
+        return stalledSinceNs == Deadlines.NONE
+                        || !mayAsk()
+                        || ring.candidates().size() < 2
+                ? Deadlines.NONE
+                : stalledSinceNs + timers.roundTripNs();
+    }
+
+    /** Without promises, only the consensus timeout keeps a new ring from overtaking the lease of an excluded node. */
+    private boolean mayAsk() {
+        return ring.hasBeacons() && ring.candidates().minus(self).isSubsetOf(ring.peers());
+    }
+
+    private void judge(final long nowNs, final Effects<HealthEffect> out) {
+        final Evidence evidence = collect(nowNs);
+        send(evidence, nowNs, out);
+        if (evidence.isHealthyNodeOutside()) {
+            needed = NodeSet.EMPTY;
+        }
+        final SortedMap<NodeId, Symptom> clear = evidence.ofMajority();
+        clear.putAll(evidence.confessed());
+        final SortedMap<NodeId, Symptom> culprits = culprits(evidence, clear, nowNs);
+        if (!culprits.isEmpty()) {
+            out.add(new HealthEffect.Exclude(listOf(culprits)));
+            culprits.forEach((node, symptom) -> sentence(new SickNode(node, symptom), evidence, nowNs, out));
+        }
+        keepOut(unfit(evidence, clear, NodeSet.copyOf(culprits.keySet()), nowNs), out);
+        sickNodes = listOf(toName(evidence, clear, nowNs));
+    }
+
+    /** The nodes outside the ring, and those that are just being excluded, that would hold it up again. */
+    private SortedMap<NodeId, Symptom> unfit(
+            final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final NodeSet excluded, final long nowNs) {
+        final TreeMap<NodeId, Symptom> unfit = new TreeMap<>(evidence.ofRing());
+        if (!ring.isMajority(ring.members())) {
+            // A minority needs every node that answers at all.
+            unfit.values().removeIf(Evidence::isTolerable);
+        }
+        unfit.putAll(clear);
+        unfit.putAll(bans.inForce(nowNs));
+        evidence.confessions().forEach((node, symptom) -> {
+            if (symptom == Symptom.RING_NOT_STORED) {
+                unfit.put(node, symptom);
+            }
+        });
+        final NodeSet staying =
+                ring.members().and(ring.candidates()).minus(excluded).plus(self);
+        unfit.entrySet()
+                .removeIf(each -> staying.contains(each.getKey())
+                        || each.getValue() == Symptom.SILENT
+                        || isNeeded(each.getKey(), each.getValue(), nowNs));
+        return unfit;
+    }
+
+    /** Whom to name to the operator. */
+    private SortedMap<NodeId, Symptom> toName(
+            final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final long nowNs) {
+        final Optional<Symptom> accusation = accusationOfSelf(nowNs);
+        final TreeMap<NodeId, Symptom> sick = new TreeMap<>();
+        if (accusation.isPresent()) {
+            // What this node finds wrong with the others is its own fault, then.
+            sick.put(self, accusation.get());
+        } else {
+            sick.putAll(clear);
+            sick.putAll(evidence.ownFaults());
+            if (ring.isMajority(ring.members()) || evidence.reports().size() == 1) {
+                // A minority that has a witness would only be guessing which end of a path is at fault.
+                sick.putAll(keptOut);
+            }
+        }
+        sick.values().removeIf(symptom -> symptom == Symptom.SILENT);
+        return sick;
+    }
+
+    private SortedMap<NodeId, Symptom> culprits(
+            final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final long nowNs) {
+        final TreeMap<NodeId, Symptom> culprits = new TreeMap<>();
+        if (mayAsk()) {
+            culprits.putAll(amongCandidates(clear, nowNs));
+        }
+        if (state != State.EXAMINING && ring.isMajority(ring.members()) && !evidence.isHealthyNodeOutside()) {
+            // A sick member that does no harm to a serving ring may stay.
+            culprits.values().removeIf(symptom -> symptom != Symptom.ENDS_RINGS);
+        }
+        if (!ring.isMajority(ring.candidates().minus(NodeSet.copyOf(culprits.keySet())))) {
+            // Rings that keep ending are better than a ring without a majority.
+            culprits.values().removeIf(symptom -> symptom == Symptom.ENDS_RINGS);
+        }
+        SortedMap<NodeId, Symptom> guess = new TreeMap<>();
+        if (state == State.EXAMINING && culprits.isEmpty()) {
+            guess = amongCandidates(evidence.suspected(), nowNs);
+            if (guess.isEmpty() && nowNs - stalledSinceNs >= timers.deadlineNs()) {
+                for (final NodeId stranger : ring.unready()) {
+                    // A minority gives up only a node that is evidently up, and so has chosen not to join.
+                    if (ring.isMajority(ring.members()) || evidence.reports().containsKey(stranger)) {
+                        guess.put(stranger, Symptom.DOES_NOT_JOIN);
+                    }
+                }
+            }
+            if (guess.isEmpty() && nowNs - stalledSinceNs >= timers.lastResortNs()) {
+                guess = amongCandidates(evidence.lastResort(), nowNs);
+            }
+        }
+        if (!NodeSet.copyOf(guess.keySet()).equals(suspected)) {
+            suspected = NodeSet.copyOf(guess.keySet());
+            suspectedSinceNs = nowNs;
+        }
+        if (nowNs - suspectedSinceNs >= timers.roundTripNs()) {
+            culprits.putAll(guess);
+        }
+        return culprits;
+    }
+
+    private SortedMap<NodeId, Symptom> amongCandidates(final SortedMap<NodeId, Symptom> found, final long nowNs) {
+        final TreeMap<NodeId, Symptom> among = new TreeMap<>(found);
+        among.entrySet()
+                .removeIf(each -> each.getKey().equals(self)
+                        || !ring.candidates().contains(each.getKey())
+                        || isNeeded(each.getKey(), each.getValue(), nowNs));
+        return among;
+    }
+
+    private boolean isNeeded(final NodeId node, final Symptom symptom, final long nowNs) {
+        return Evidence.isTolerable(symptom) && needed.contains(node) && nowNs < neededUntilNs;
+    }
+
+    /** Bans a culprit whose streams all work, since its beacons would let it return at once. */
+    private void sentence(
+            final SickNode culprit, final Evidence evidence, final long nowNs, final Effects<HealthEffect> out) {
+        final boolean isUnseen =
+                evidence.reports().values().stream().noneMatch(each -> each.containsKey(culprit.node()));
+        if (isUnseen && (culprit.symptom() == Symptom.DATA_LOST || culprit.symptom() == Symptom.ENDS_RINGS)) {
+            out.add(new HealthEffect.Banned(culprit, bans.ban(culprit, nowNs)));
+        }
+    }
+
+    private Evidence collect(final long nowNs) {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>(bans.inForce(nowNs));
+        final TreeMap<NodeId, SortedMap<NodeId, Symptom>> reports = new TreeMap<>();
+        final TreeMap<NodeId, Symptom> confessions = new TreeMap<>();
+        probations.keySet().retainAll(peers.keySet());
+        peers.forEach((node, peer) -> {
+            observe(node, peer, nowNs).ifPresent(symptom -> found.put(node, symptom));
+            final TreeMap<NodeId, Symptom> report = new TreeMap<>();
+            peer.report().forEach(finding -> report.put(finding.node(), finding.symptom()));
+            final Symptom confession = report.remove(node);
+            if (confession != null && peer.isHeard(timers.recentNs(), nowNs)) {
+                confessions.put(node, confession);
+            }
+            if (peer.isFit(timers, nowNs)) {
+                reports.put(node, report);
+            }
+        });
+        own.symptom(timers, nowNs).ifPresent(symptom -> confessions.put(self, symptom));
+        reports.put(self, found);
+        return new Evidence(self, ring, reports, confessions);
+    }
+
+    /** An absent node that was sick remains so until it has answered in time on all streams for a whole deadline. */
+    private Optional<Symptom> observe(final NodeId node, final PeerHealth peer, final long nowNs) {
+        final Optional<Symptom> symptom = peer.symptom(timers, nowNs).or(() -> loss(peer, nowNs));
+        if (!ring.members().contains(node) || !ring.candidates().contains(node)) {
+            symptom.filter(each -> each != Symptom.SILENT)
+                    .ifPresent(each -> probations.put(node, new Probation(each, nowNs)));
+        }
+        final Probation probation = probations.computeIfPresent(node, (same, last) -> {
+            if (!peer.isHeard(DEADLINES_UNTIL_DOWN * timers.deadlineNs(), nowNs)) {
+                return null;
+            }
+            if (!peer.isFit(timers, nowNs)) {
+                return new Probation(last.symptom, nowNs);
+            }
+            return nowNs - last.sickNs >= timers.deadlineNs() ? null : last;
+        });
+        return probation == null ? symptom : Optional.of(probation.symptom);
+    }
+
+    /** Loss is the fault of a peer only if this node reaches a majority without loss. */
+    private Optional<Symptom> loss(final PeerHealth peer, final long nowNs) {
+        if (peer.gaps(timers, nowNs) < Gaps.LOSSY) {
+            return Optional.empty();
+        }
+        final NodeSet clean = NodeSet.copyOf(peers.keySet().stream()
+                .filter(node ->
+                        peers.get(node).isFit(timers, nowNs) && peers.get(node).gaps(timers, nowNs) == 0)
+                .toList());
+        return ring.isMajority(clean.plus(self)) ? Optional.of(Symptom.LOSSY) : Optional.empty();
+    }
+
+    /** What a majority says of this node. Its reports count even if they are late, which may be this node's fault. */
+    private Optional<Symptom> accusationOfSelf(final long nowNs) {
+        final TreeMap<NodeId, Symptom> accusers = new TreeMap<>();
+        peers.forEach((node, peer) -> peer.report().stream()
+                .filter(finding -> finding.node().equals(self) && peer.isHeard(timers.deadlineNs(), nowNs))
+                .forEach(finding -> accusers.put(node, finding.symptom())));
+        return ring.isMajority(NodeSet.copyOf(accusers.keySet()))
+                ? Optional.of(accusers.firstEntry().getValue())
+                : Optional.empty();
+    }
+
+    private void send(final Evidence evidence, final long nowNs, final Effects<HealthEffect> out) {
+        final TreeMap<NodeId, Symptom> said = new TreeMap<>(evidence.own());
+        own.symptom(timers, nowNs).ifPresent(symptom -> said.put(self, symptom));
+        beaconsSent++;
+        for (final Beacon.Channel channel : Beacon.Channel.values()) {
+            final List<Beacon.Receipt> receipts = peers.values().stream()
+                    .flatMap(peer -> peer.receipt(channel, timers, nowNs).stream())
+                    .toList();
+            out.add(new HealthEffect.Send(
+                    ring.peers(),
+                    new Beacon(
+                            self, channel, beaconsSent, PeerHealth.stampOf(nowNs), request(), receipts, listOf(said))));
+        }
+    }
+
+    private Beacon.Request request() {
+        return switch (state) {
+            case QUIET, ANSWERING -> Beacon.Request.NOTHING;
+            case WITNESSING -> Beacon.Request.ANSWER;
+            case GUARDING, EXAMINING -> Beacon.Request.WITNESS;
+        };
+    }
+
+    private void keepOut(final SortedMap<NodeId, Symptom> unfit, final Effects<HealthEffect> out) {
+        if (!unfit.keySet().equals(keptOut.keySet())) {
+            out.add(new HealthEffect.KeepOut(NodeSet.copyOf(unfit.keySet())));
+        }
+        keptOut = unfit;
+    }
+
+    private PeerHealth peer(final NodeId node, final long nowNs) {
+        return peers.computeIfAbsent(node, same -> new PeerHealth(node, nowNs));
+    }
+
+    private static List<SickNode> listOf(final SortedMap<NodeId, Symptom> symptoms) {
+        return symptoms.entrySet().stream()
+                .map(each -> new SickNode(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    /** The nodes that are known to be sick, in ascending order. May include this node. */
+    public List<SickNode> sickNodes() {
+        return sickNodes;
+    }
+
+    State state() {
+        return state;
+    }
+}

@@ -1,0 +1,46 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership.health.core;
+
+/**
+ * The deadlines by which members are judged, in ns.
+ *
+ * @param deadlineNs how long a node that is known to run may hold up the ring
+ * @param patienceNs the same for a node that answers in time on no stream, and may only be paused
+ * @param lastResortNs how long the ring may stand still before a node acts without a majority
+ */
+public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs) {
+
+    private static final long INTERVAL_MAX_NS = 200_000_000L;
+
+    /**
+     * The deadlines of a ring with these timeouts. {@code silenceNs} is 0 if {@code totemic.silence} is not in force.
+     */
+    public static HealthTimers of(final long tokenNs, final long consensusNs, final long silenceNs) {
+        final long deadlineNs = silenceNs > 0 ? silenceNs : tokenNs;
+        final long patienceNs = silenceNs > 0 ? silenceNs : tokenNs + consensusNs;
+        return new HealthTimers(deadlineNs, patienceNs, tokenNs + consensusNs + deadlineNs);
+    }
+
+    /** The longest round trip that counts as timely. A ring that stands still for this long is examined. */
+    long roundTripNs() {
+        return deadlineNs / 3;
+    }
+
+    /** The time between two beacons. */
+    long intervalNs() {
+        return Math.min(deadlineNs / 9, INTERVAL_MAX_NS);
+    }
+
+    /** For how long a lost beacon is remembered. */
+    long lossWindowNs() {
+        return 18 * intervalNs();
+    }
+
+    /** For how long an answer or a report counts as recent. */
+    long recentNs() {
+        return deadlineNs / 2;
+    }
+}

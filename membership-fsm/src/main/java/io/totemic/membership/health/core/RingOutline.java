@@ -1,0 +1,32 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership.health.core;
+
+import io.totemic.protocol.NodeSet;
+
+/**
+ * What the health check needs to know of the membership protocol.
+ *
+ * @param members the members of the last installed ring
+ * @param candidates the nodes of the ring that is being formed; otherwise the members
+ * @param unready candidates from outside the last ring that keep its members from agreeing on the next one
+ * @param peers the other nodes of the nodelist, except for those that are known not to understand beacons
+ * @param configured the number of nodes in the nodelist
+ * @param hasBeacons whether all members understand beacons and make promises
+ * @param isWaitingForDisk whether this node cannot enter the next ring before a write has ended
+ */
+public record RingOutline(
+        NodeSet members,
+        NodeSet candidates,
+        NodeSet unready,
+        NodeSet peers,
+        int configured,
+        boolean hasBeacons,
+        boolean isWaitingForDisk) {
+
+    boolean isMajority(final NodeSet nodes) {
+        return 2 * nodes.size() > configured;
+    }
+}

@@ -1,0 +1,190 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.membership.health.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.protocol.Deadlines;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import io.totemic.protocol.message.Beacon;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Five health checks with a deadline of 900 ms, whose ring stands still from 0 ms on. They exchange beacons over a
+ * network with a delay of 1 ms, and with the faults that a row names.
+ */
+class HealthCheckTest {
+
+    private static final long MS = 1_000_000L;
+    private static final NodeSet ALL = nodes("12345");
+    private static final long LOST = -1;
+
+    private record Arrival(NodeId node, Beacon beacon) {}
+
+    private final TreeMap<NodeId, HealthCheck> checks = new TreeMap<>();
+    private final TreeMap<Long, List<Arrival>> network = new TreeMap<>();
+    private final TreeSet<String> verdicts = new TreeSet<>();
+    private NodeSet members = ALL;
+    private NodeSet keptOutByOne = NodeSet.EMPTY;
+    private String faults = "";
+    private long nowMs;
+
+    /**
+     * A fault is written {@code from>to:stream:effect}. The effect is a delay in ms, lost, or half for every second
+     * beacon.
+     */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                      | faults                        | excluded
+            nobody is to blame          | -                             | -
+            no data arrives             | 1234>5:DATA:lost              | 5 DATA_LOST
+            no data leaves              | 2>1345:DATA:lost              | 2 DATA_LOST
+            no token leaves             | 2>1345:TOKEN:lost             | 2 TOKENS_LOST
+            a node hears nothing        | 1234>5:ALL:lost               | 5 CONTROL_LOST
+            a node is down              | 5>1234:ALL:lost               | 5 SILENT
+            a round trip of 320 ms      | 5>1234:ALL:320                | 5 LATE
+            a round trip of 280 ms      | 5>1234:ALL:280                | -
+            half of the frames are lost | 5>1234:ALL:half               | 5 LOSSY
+            all nodes lose frames       | 12345>12345:ALL:half          | -
+            all nodes are late          | 12345>12345:ALL:200           | -
+            two nodes are sick          | 123>4:DATA:lost 5>123:ALL:500 | 4 DATA_LOST, 5 LATE
+            one path is broken          | 2>4:TOKEN:lost                | 4 TOKENS_LOST
+            two paths have one end      | 2>34:TOKEN:lost               | 2 TOKENS_LOST
+            two unrelated paths         | 1>2:TOKEN:lost 3>4:TOKEN:lost | 2 TOKENS_LOST, 4 TOKENS_LOST
+            """)
+    void shouldExcludeOnlyTheCulprit(final String name, final String given, final String excluded) {
+        begin(given);
+
+        run(1100);
+        assertThat(verdicts).as("before the deadline").allMatch(verdict -> verdict.endsWith("LOSSY"));
+        run(1400);
+
+        assertThat(verdicts.isEmpty() ? "-" : String.join(", ", verdicts)).isEqualTo(excluded);
+    }
+
+    @Test
+    void shouldKeepACulpritOutUntilItHasBeenFitForTheDeadline() {
+        begin("1234>5:DATA:lost");
+        run(1300);
+        members = nodes("1234");
+        checks.values().forEach(HealthCheck::onProgress);
+
+        run(5000);
+        assertThat(checks.get(NodeId.of(1)).state()).isEqualTo(HealthCheck.State.GUARDING);
+        assertThat(checks.values())
+                .allMatch(check -> check.sickNodes().equals(List.of(new SickNode(NodeId.of(5), Symptom.DATA_LOST))));
+        faults = "-";
+        run(800);
+        assertThat(keptOutByOne).isEqualTo(nodes("5"));
+        run(3000);
+        assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
+        run(3000);
+        assertThat(checks.values()).allMatch(check -> check.state() == HealthCheck.State.QUIET);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5>1234:ALL:500, -", "5>1234:DATA:lost, 5"})
+    void shouldReadmitANeededNodeOnlyIfARingCanWorkWithIt(final String given, final String keptOut) {
+        begin(given);
+        run(2000);
+        members = nodes("1234");
+        checks.values().forEach(HealthCheck::onProgress);
+        run(500);
+        assertThat(keptOutByOne).isEqualTo(nodes("5"));
+
+        checks.values().forEach(check -> check.onReadmit(nowMs * MS));
+        run(500);
+
+        assertThat(keptOutByOne).isEqualTo(nodes(keptOut));
+    }
+
+    @Test
+    void shouldNotBlameANodeThatWasNeverAsked() {
+        begin("3>1:ALL:lost");
+        checks.forEach((node, check) -> check.onProgress());
+        checks.get(NodeId.of(3)).onStalled(0, Deadlines.NONE);
+
+        run(3000);
+
+        assertThat(checks.get(NodeId.of(2)).sickNodes()).isEmpty();
+        assertThat(verdicts).isEmpty();
+    }
+
+    private void begin(final String given) {
+        faults = given;
+        for (final NodeId node : ALL) {
+            checks.put(node, new HealthCheck(node, HealthTimers.of(3000 * MS, 3600 * MS, 900 * MS), outline(node)));
+            checks.get(node).onStalled(0, Deadlines.NONE);
+        }
+    }
+
+    private RingOutline outline(final NodeId node) {
+        final NodeSet ring = members.contains(node) ? members : NodeSet.of(node);
+        return new RingOutline(ring, ring, NodeSet.EMPTY, ALL.minus(node), ALL.size(), true, false);
+    }
+
+    private void run(final long ms) {
+        for (final long endMs = nowMs + ms; nowMs < endMs; nowMs++) {
+            for (final Arrival arrival : network.getOrDefault(nowMs, List.of())) {
+                checks.get(arrival.node).onBeacon(arrival.beacon, nowMs * MS);
+            }
+            checks.forEach((node, check) -> {
+                final Effects<HealthEffect> effects = new Effects<>();
+                check.onRing(outline(node), nowMs * MS);
+                check.onTime(nowMs * MS, effects);
+                effects.drainTo(effect -> apply(node, effect));
+            });
+        }
+    }
+
+    private void apply(final NodeId node, final HealthEffect effect) {
+        if (effect instanceof HealthEffect.Send send) {
+            for (final NodeId peer : send.peers()) {
+                final long delayMs = delayMs(peer, send.beacon());
+                if (delayMs != LOST) {
+                    network.computeIfAbsent(nowMs + delayMs, at -> new ArrayList<>())
+                            .add(new Arrival(peer, send.beacon()));
+                }
+            }
+        } else if (effect instanceof HealthEffect.Exclude exclude) {
+            exclude.culprits().forEach(culprit -> verdicts.add(culprit.node() + " " + culprit.symptom()));
+        } else if (effect instanceof HealthEffect.KeepOut keepOut && node.value() == 1) {
+            keptOutByOne = keepOut.nodes();
+        }
+    }
+
+    private long delayMs(final NodeId to, final Beacon beacon) {
+        for (final String fault : faults.split(" ")) {
+            final String[] parts = fault.split("[>:]");
+            if (nodes(parts[0]).contains(beacon.sender())
+                    && nodes(parts[1]).contains(to)
+                    && List.of("ALL", beacon.channel().name()).contains(parts[2])) {
+                return switch (parts[3]) {
+                    case "lost" -> LOST;
+                    case "half" -> beacon.number() % 2 == 0 ? LOST : 1;
+                    default -> Long.parseLong(parts[3]);
+                };
+            }
+        }
+        return 1;
+    }
+
+    private static NodeSet nodes(final String digits) {
+        return NodeSet.copyOf(digits.chars()
+                .filter(Character::isDigit)
+                .mapToObj(digit -> NodeId.of(digit - '0'))
+                .toList());
+    }
+}
