@@ -61,3 +61,17 @@ tests:
             exp_annotations:
               summary: "Link 1 from db1:7626 to node 2 is down"
               description: "Another link still works. Repair this one before that fails too."
+
+  - name: two nodes report that node 3 receives no data
+    interval: 15s
+    input_series:
+      - {series: 'totemic_node_sick{job="totemic", instance="db1:7626", node="3", symptom="data_lost"}', values: "1x8"}
+      - {series: 'totemic_node_sick{job="totemic", instance="db2:7626", node="3", symptom="data_lost"}', values: "1x8"}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: TotemicNodeSick
+        exp_alerts:
+          - exp_labels: {severity: warning, job: totemic, node: "3", symptom: data_lost}
+            exp_annotations:
+              summary: "Node 3 runs, but is sick: data_lost"
+              description: "The other nodes go on without it. totemic status names the remedy."

@@ -38,6 +38,14 @@ groups:
           summary: "{{ $labels.instance }} had {{ $value | humanize }} new rings in ten minutes"
           description: "GET /cluster/history lists them with their cause."
 
+      - alert: TotemicNodeSick
+        expr: max by (job, node, symptom) (totemic_node_sick) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.node }} runs, but is sick: {{ $labels.symptom }}"
+          description: "The other nodes go on without it. totemic status names the remedy."
+
       - alert: TotemicLinkFault
         expr: totemic_link_faults > 0
         for: 2m

@@ -4,7 +4,6 @@
  */
 package io.totemic;
 
-import io.totemic.membership.core.StateName;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -12,7 +11,8 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
- * A readiness check for Pekko Management: the application's node is on a ring, and all replicas on it serve.
+ * A readiness check for Pekko Management: the application's node is on a synchronised ring, and all replicas on it
+ * serve.
  *
  * <pre>{@code
  * pekko.management.health-checks.readiness-checks.totemic = "io.totemic.ReadinessCheck"
@@ -38,7 +38,6 @@ public final class ReadinessCheck implements Supplier<CompletionStage<Boolean>> 
             return CompletableFuture.completedFuture(false);
         }
         return totemic.view()
-                .thenApply(view -> view.membership().state() == StateName.OPERATIONAL
-                        && totemic.replicas().areServing());
+                .thenApply(view -> view.isSynchronised() && totemic.replicas().areServing());
     }
 }

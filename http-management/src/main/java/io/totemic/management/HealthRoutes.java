@@ -24,11 +24,13 @@ import org.apache.pekko.management.javadsl.CheckResult;
 import org.apache.pekko.management.javadsl.HealthChecks;
 
 /**
- * {@code GET /ready}: 200 while the node lacks nothing on its host, is in state OPERATIONAL and all its replicas serve,
- * else 503. {@code GET /alive}: 200 as long as the ring loop responds. Both also need the checks that the application
- * has registered with Pekko Management.
+ * {@code GET /ready}: 200 while the node lacks nothing on its host, is on a synchronised ring and all its replicas
+ * serve, else 503. {@code GET /alive}: 200 as long as the ring loop responds. Both also need the checks that the
+ * application has registered with Pekko Management.
  */
 final class HealthRoutes extends AllDirectives {
+
+    private static final String SYNCHRONISING = "the members of the ring have not finished their synchronisation";
 
     private final ViewQuestion question;
     private final Replicas replicas;
@@ -68,11 +70,18 @@ final class HealthRoutes extends AllDirectives {
                 .filter(replica -> !replica.isServing())
                 .forEach(replica -> notServing.put(replica.group(), replica.reason()));
         final String problem = host.problem();
-        return state == StateName.OPERATIONAL && problem.isEmpty() && notServing.isEmpty() && failedCheck.isEmpty()
+        final boolean isSynchronising = state == StateName.OPERATIONAL && !view.isSynchronised();
+        return view.isSynchronised() && problem.isEmpty() && notServing.isEmpty() && failedCheck.isEmpty()
                 ? JsonAnswers.of(StatusCodes.OK, new HealthView("ready", state.name()))
                 : JsonAnswers.of(
                         StatusCodes.SERVICE_UNAVAILABLE,
-                        new HealthView("not ready", state.name(), notServing, failedCheck, problem));
+                        new HealthView(
+                                "not ready",
+                                state.name(),
+                                notServing,
+                                failedCheck,
+                                problem,
+                                isSynchronising ? SYNCHRONISING : ""));
     }
 
     private static HttpResponse alive(final ClusterView view, final String failedCheck) {

@@ -16,14 +16,26 @@ import java.util.Map;
  * @param notServing for the group of each replica on the node that does not serve, the reason; omitted if there is none
  * @param failedCheck what a check of the application reports; omitted if all have passed
  * @param hostProblem what the node lacks on its host, such as its port; omitted if it lacks nothing
+ * @param ringProblem why a ring in state OPERATIONAL does not serve; omitted if it does
  */
-@JsonPropertyOrder({"status", "state", "notServing", "failedCheck", "hostProblem"})
+@JsonPropertyOrder({"status", "state", "notServing", "failedCheck", "hostProblem", "ringProblem"})
 public record HealthView(
         String status,
         String state,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notServing,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String failedCheck,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String hostProblem) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String hostProblem,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String ringProblem) {
+
+    /** For a node whose ring is not waiting for its synchronisation. */
+    public HealthView(
+            final String status,
+            final String state,
+            final Map<String, String> notServing,
+            final String failedCheck,
+            final String hostProblem) {
+        this(status, state, notServing, failedCheck, hostProblem, "");
+    }
     /** For a node that lacks nothing on its host. */
     public HealthView(
             final String status, final String state, final Map<String, String> notServing, final String failedCheck) {

@@ -52,7 +52,8 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 node.replicas().status(),
                 node.journal().page(),
                 node.journal().meter(),
-                node.journal().host()));
+                node.journal().host(),
+                snapshot.sickNodes(node.replicas())));
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {

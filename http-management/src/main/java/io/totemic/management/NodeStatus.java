@@ -39,7 +39,8 @@ final class NodeStatus {
                                 node.replicas().status(),
                                 snapshot.lease().remaining(),
                                 mayFail,
-                                node.journal().host().links().failed()),
+                                node.journal().host().links().failed(),
+                                snapshot.sickNodes(node.replicas())),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));
     }

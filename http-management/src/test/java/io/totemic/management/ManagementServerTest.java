@@ -186,6 +186,16 @@ final class ManagementServerTest {
     }
 
     @Test
+    void shouldNotBeReadyBeforeItsRingIsSynchronised() throws Exception {
+        answer(cluster(StateName.OPERATIONAL, NodeSet.of(NodeId.of(1)), QUORATE.pending()));
+
+        final HttpResponse<String> response = get("/ready");
+
+        assertThat(response.statusCode()).isEqualTo(503);
+        assertThat(json(response).get("ringProblem").asText()).contains("synchronisation");
+    }
+
+    @Test
     void shouldBeReadyOnlyWhileItsReplicasServe() throws Exception {
         answer(cluster(StateName.OPERATIONAL, NodeSet.of(NodeId.of(1)), QUORATE));
         try (Replicas.Registration orders = replicas.register("orders", system.ignoreRef())) {

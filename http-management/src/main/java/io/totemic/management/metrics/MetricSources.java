@@ -10,6 +10,7 @@ import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.HostConditions;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.RingMeter;
+import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
 import java.time.Duration;
 import java.util.List;
@@ -30,4 +31,5 @@ public record MetricSources(
         List<Replicas.Status> replicas,
         JournalPage journal,
         RingMeter meter,
-        HostConditions host) {}
+        HostConditions host,
+        List<SickNode> sickNodes) {}

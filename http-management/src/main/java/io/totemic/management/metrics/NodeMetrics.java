@@ -68,6 +68,17 @@ public final class NodeMetrics {
         view.configured().forEach(node -> members.put(node.nodeId().toString(), 0));
         view.membership().members().forEach(member -> members.put(member.toString(), 1));
         families.gauge("node_member", "1 for each node that is on the ring, 0 for the absent ones.", "node", members);
+        families.gauge(
+                "node_sick",
+                "1 for each node that runs but holds up the others, by its symptom.",
+                sources.sickNodes().stream()
+                        .collect(Collectors.toMap(
+                                sick -> Labels.of(
+                                        "node",
+                                        sick.node().toString(),
+                                        "symptom",
+                                        sick.symptom().label()),
+                                sick -> 1.0)));
         final RingMeter meter = sources.meter();
         families.counter("ring_changes", "New rings, by what ended the one before.", "cause", meter.ringsByCause());
         families.histogram(

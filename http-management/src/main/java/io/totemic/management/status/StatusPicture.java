@@ -64,7 +64,7 @@ public final class StatusPicture {
                 verdict.sentence(),
                 verdict.level(isImpaired
                         || !sources.failedLinks().isEmpty()
-                        || !sources.view().quorum().sickNodes().isEmpty()),
+                        || !sources.sickNodes().isEmpty()),
                 times.nowMs(),
                 sources.view().self().nodeId().unsigned(),
                 new StatusView.Ring(

@@ -7,6 +7,7 @@ package io.totemic.management.status;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.journal.JournalPage;
+import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.totem.link.LinkStatus;
 import java.time.Duration;
@@ -30,4 +31,5 @@ public record StatusSources(
         List<Replicas.Status> replicas,
         Duration lease,
         OptionalInt mayFail,
-        List<LinkStatus> failedLinks) {}
+        List<LinkStatus> failedLinks,
+        List<SickNode> sickNodes) {}

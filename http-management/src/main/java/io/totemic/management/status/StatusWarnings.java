@@ -27,6 +27,10 @@ final class StatusWarnings {
 
     static List<String> of(final StatusSources sources, final Times times) {
         final List<String> warnings = new ArrayList<>(sources.view().quorum().notices());
+        sources.sickNodes().stream()
+                // The notices of votequorum say more about the nodes that it names.
+                .filter(sick -> !sources.view().quorum().sickNodes().contains(sick))
+                .forEach(sick -> warnings.add(sick.sentence()));
         sources.failedLinks().forEach(link -> warnings.add(link.sentence()));
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");
         add(warnings, sources.journal().lateTokens(), times, "the token was late", "latest after");

@@ -18,6 +18,9 @@ import io.totemic.Replicas;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.NodeJournal;
 import io.totemic.management.PlayedNode;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -149,6 +152,7 @@ final class DeployedMetricsTest {
                 List.of(new Replicas.Status("orders", true, "")),
                 journal.page(),
                 journal.meter(),
-                new NodeJournal().host()));
+                new NodeJournal().host(),
+                List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST))));
     }
 }

@@ -22,6 +22,7 @@ import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SickNode;
 import io.totemic.protocol.codec.FrameFault;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.totem.TrackerStatus;
@@ -63,6 +64,8 @@ final class StatusPageTest {
                 provider: corosync_votequorum
             }
             """);
+    private final List<SickNode> sick = new ArrayList<>();
+
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
     private static final NodeId THREE = NodeId.of(3);
@@ -227,7 +230,15 @@ final class StatusPageTest {
                 new Disturbances(0, 0, 0));
         return StatusPicture.of(
                 new StatusSources(
-                        "orders", view, journal, groups, replicas, Duration.ofSeconds(1), OptionalInt.of(0), List.of()),
+                        "orders",
+                        view,
+                        journal,
+                        groups,
+                        replicas,
+                        Duration.ofSeconds(1),
+                        OptionalInt.of(0),
+                        List.of(),
+                        sick),
                 NOW_MS,
                 ZONE);
     }
