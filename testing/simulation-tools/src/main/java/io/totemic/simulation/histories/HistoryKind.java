@@ -65,6 +65,8 @@ public enum HistoryKind {
     /** A lock table of 64 MiB, which is sent to a node while clients use it and a fault happens. */
     LARGE_LOCK_TABLE(cluster -> new LargeLockHistory(cluster)),
 
+    /** A map on a healthy majority, which must serve while the other nodes stay sick. */
+    SICK(SickHistory::new),
     /** A replicated state on nodes that are restarted one after another: what was answered as done must not be lost. */
     ROLLING_RESTARTS(cluster -> new RollingRestarts(cluster));
 

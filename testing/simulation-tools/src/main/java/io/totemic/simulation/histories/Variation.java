@@ -80,8 +80,8 @@ public record Variation(
             case PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));
             // Each node has timers of its own, silence among them.
             case LEASES -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.BLOCKED_REPLICAS);
-            // The others write their own configuration.
-            default -> EnumSet.noneOf(Setting.class);
+            // It draws silence and blocks replicas itself, because what it demands depends on them.
+            case SICK -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.LEASED_READS);
         };
     }
 

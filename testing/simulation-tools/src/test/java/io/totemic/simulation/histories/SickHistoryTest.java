@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs a few seeds of the liveness check; {@code ./totemic explore} runs many. */
+class SickHistoryTest {
+
+    @Test
+    void shouldServeWhileAMinorityStaysSick() {
+        assertThat(violationsOf(1, 8)).isEmpty();
+    }
+
+    /** A late node was needed while a healthy one restarted, and then kept the healthy one out. */
+    @Test
+    void shouldPreferAHealthyNodeToALateOneThatWasNeeded() {
+        assertThat(violationsOf(167, 1)).isEmpty();
+    }
+
+    @Test
+    @Tag("full")
+    void shouldServeInMoreHistories() {
+        assertThat(violationsOf(9, 25)).isEmpty();
+    }
+
+    private static List<String> violationsOf(final long from, final int seeds) {
+        final List<String> violations = new ArrayList<>();
+        Histories.drawn(HistoryKind.SICK, OptionalInt.empty()).run(from, seeds, outcome -> {
+            assertThat(outcome.counts().get("writes")).isPositive();
+            outcome.violations().forEach(violation -> violations.add("seed " + outcome.seed() + ": " + violation));
+            return true;
+        });
+        return violations;
+    }
+}
