@@ -129,7 +129,10 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
                 .onMessage(Viewed.class, m -> onObserved(m.observation()))
-                .onMessage(DistributedLock.StoodAside.class, m -> observed == null ? this : onObserved(observed))
+                .onMessage(DistributedLock.StoodAside.class, m -> {
+                    watch.onOwnReplicaAside();
+                    return observed == null ? this : onObserved(observed);
+                })
                 .onMessage(Leaving.class, m -> {
                     requests.onLeaving(effects);
                     applied();

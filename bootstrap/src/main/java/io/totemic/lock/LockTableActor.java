@@ -221,6 +221,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         } else if (message instanceof Viewed viewed) {
             onObserved(viewed.observation());
         } else if (message instanceof LockTable.StoodAside) {
+            watch.onOwnReplicaAside();
             Optional.ofNullable(observed).ifPresent(this::onObserved);
         } else if (message instanceof Watched watched) {
             watch.on(watched.signal());

@@ -116,6 +116,11 @@ final class RingWatch<M> {
         stand();
     }
 
+    /** The replica of this node stands aside, so the others no longer wait for what it knows. */
+    void onOwnReplicaAside() {
+        isUncontested = false;
+    }
+
     /** The replica of another node stands aside. Its holders were warned only now, although the ring is the same. */
     void onReplicaAside() {
         absentees.onReplicaAside();

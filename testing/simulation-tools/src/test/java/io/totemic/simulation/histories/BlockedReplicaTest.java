@@ -230,6 +230,22 @@ final class BlockedReplicaTest {
         });
     }
 
+    /** A holder continues through a change of the ring because the others need its report. Now they do not. */
+    @Test
+    void shouldWarnAHolderWhoseReplicaHasMissedTheNewRing() {
+        check(3, IN_MEMORY, () -> {
+            final ServicePerNode<Locks> locks = cluster.openOnEach(node -> Locks.open(node, "jobs"));
+            final Locks.Held held =
+                    (Locks.Held) cluster.await(locks.on(3).acquire("job", Mode.EXCLUSIVE, LIMIT), LIMIT);
+            cluster.blockReplicas(3);
+            causeRound(2);
+
+            cluster.await(locks.on(1).acquire("job", Mode.EXCLUSIVE, LIMIT), LIMIT);
+
+            assertThat(held.whenSuspended()).isDone();
+        });
+    }
+
     @Test
     void shouldNotKeepItsNodeFromLeaving() {
         check(3, IN_MEMORY, () -> cluster.blockReplicas(3)
