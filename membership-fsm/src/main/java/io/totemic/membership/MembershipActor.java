@@ -13,20 +13,17 @@ import io.totemic.membership.core.MembershipSettings;
 import io.totemic.membership.core.SealReport;
 import io.totemic.membership.core.StateName;
 import io.totemic.membership.health.core.HealthCheck;
-import io.totemic.membership.health.core.HealthEffect;
-import io.totemic.membership.health.core.HealthTimers;
 import io.totemic.protocol.Alarm;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
-import io.totemic.protocol.SickNode;
-import io.totemic.protocol.Symptom;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -35,7 +32,6 @@ import io.totemic.protocol.message.Nodelist;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -86,9 +82,11 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      * @param silenceNs the value of {@code totemic.silence} that is in force; 0 if none is
      * @param isWaitingForDisk whether this node cannot synchronise its ring before a write has ended
      * @param stalling the nodes that are kept out because they stall again and again
+     * @param rule says which nodes have most of the votes
      */
-    public record LeaseNews(long silenceNs, boolean isWaitingForDisk, NodeSet stalling) implements Command {
-        public static final LeaseNews NONE = new LeaseNews(0, false, NodeSet.EMPTY);
+    public record LeaseNews(long silenceNs, boolean isWaitingForDisk, NodeSet stalling, PrimaryRule rule)
+            implements Command {
+        public static final LeaseNews NONE = new LeaseNews(0, false, NodeSet.EMPTY, PrimaryRule.QUORATE);
     }
 
     /** From the retransmit tracker: node {@code from} sends on another ring. */
@@ -178,11 +176,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     private final MembershipLog log = new MembershipLog();
     private final Alarm alarm;
     private final Effects<MembershipEffect> effects = new Effects<>();
-    private final HealthCheck health;
-    private final Effects<HealthEffect> healthEffects = new Effects<>();
-    private final SicknessLog sickness = new SicknessLog();
+    private final HealthKeeper health;
     private final Alarm storeAgain;
-    private LeaseNews lease = LeaseNews.NONE;
 
     /** The sequence whose write has failed and is repeated. */
     private OptionalLong unstoredSeq = OptionalLong.empty();
@@ -226,7 +221,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         final ActorRef<Command> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new DeadlinesDue(time.nowNs())));
         storeAgain = time.alarm(() -> self.tell(new StoreAgain()));
-        health = new HealthCheck(settings.self(), healthTimers(), fsm.view(false));
+        health = new HealthKeeper(settings, fsm, frames, probe, this::exclude);
     }
 
     @Override
@@ -254,13 +249,12 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                 MembershipInput.FOREIGN_MESSAGE,
                                 () -> fsm.onForeignMessage(m.from(), m.ringId(), time.nowNs(), effects)))
                 .onMessage(BeaconReceived.class, m -> {
-                    health.onBeacon(m.beacon(), time.nowNs());
+                    health.check().onBeacon(m.beacon(), time.nowNs());
                     return checkHealth(time.nowNs());
                 })
                 .onMessage(RingStalled.class, this::onRingStalled)
                 .onMessage(LeaseNews.class, m -> {
-                    lease = m;
-                    health.onTimers(healthTimers());
+                    health.onLease(m);
                     return checkHealth(time.nowNs());
                 })
                 .onMessage(StoreAgain.class, m -> {
@@ -279,7 +273,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                         m -> step(MembershipInput.NODE_SILENT, () -> fsm.onSilent(m.nodes(), time.nowNs(), effects)))
                 .onMessage(LeaseEnded.class, m -> {
                     if (m.hasRunOut() && isOperationalOn(m.ringId())) {
-                        health.onEndingRing(time.nowNs());
+                        health.check().onEndingRing(time.nowNs());
                     }
                     return step(MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects));
                 })
@@ -293,7 +287,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                 MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects)))
                 .onMessage(Readmit.class, m -> {
                     log.readmitted(fsm.readmit(time.nowNs()));
-                    health.onReadmit(time.nowNs());
+                    health.check().onReadmit(time.nowNs());
                     return this;
                 })
                 .onMessage(NodeEnded.class, m -> {
@@ -328,7 +322,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                 .onMessage(SettingsChanged.class, m -> {
                     settings = m.settings();
                     fsm.onSettings(settings);
-                    health.onTimers(healthTimers());
+                    health.onSettings(settings);
                     return this;
                 })
                 .onMessage(GetStatus.class, m -> {
@@ -343,7 +337,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                     fsm.peers(),
                                     fsm.linkFaults(),
                                     fsm.sharedCapabilities(),
-                                    sickNodes()));
+                                    health.sickNodes()));
                     return this;
                 })
                 .onMessage(Leave.class, m -> {
@@ -368,7 +362,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     private Behavior<Command> onTokenLost(final TokenLost lost) {
         if (isOperationalOn(lost.ringId())) {
             log.tokenLost(settings);
-            health.onEndingRing(time.nowNs());
+            health.check().onEndingRing(time.nowNs());
         }
         return step(MembershipInput.TOKEN_LOST, () -> fsm.onTokenLost(lost.ringId(), time.nowNs(), effects));
     }
@@ -379,18 +373,24 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     private Behavior<Command> onRingStalled(final RingStalled stalled) {
         if (stalled.sinceNs() != Deadlines.NONE) {
-            health.onStalled(stalled.sinceNs(), stalled.missingSinceNs());
+            health.check().onStalled(stalled.sinceNs(), stalled.missingSinceNs());
         } else if (isOperationalOn(stalled.ringId())) {
-            health.onProgress();
+            health.check().onProgress();
         }
         return checkHealth(time.nowNs());
     }
 
     private Behavior<Command> onRingSeqPersisted(final RingSeqPersisted persisted) {
         if (persisted.failure() != null) {
+            // Members of an older build would wait for this node for ever.
+            Invariants.check(
+                    fsm.judgesByProgress(),
+                    "ring sequence %s cannot be stored: %s",
+                    Long.toHexString(persisted.seq()),
+                    persisted.failure().getMessage());
             // The protocol goes on waiting: a node that used the sequence now could use it again after a crash.
             if (unstoredSeq.isEmpty()) {
-                sickness.notStored(persisted.failure());
+                log.notStored(persisted.failure());
             }
             unstoredSeq = OptionalLong.of(persisted.seq());
             storeAgain.set(time.nowNs() + STORE_AGAIN_NS);
@@ -431,42 +431,13 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     /** Lets the health check see what has changed, and sets the alarm for both cores. */
     private Behavior<Command> checkHealth(final long nowNs) {
-        long healthNs = Deadlines.NONE;
-        if (fsm.isListening() && settings.capabilities().has(Capability.BEACONS)) {
-            health.onRing(fsm.view(lease.isWaitingForDisk()), nowNs);
-            healthNs = health.onTime(nowNs, healthEffects);
-            healthEffects.drainTo(this::apply);
-            sickness.sick(health.sickNodes());
-        }
+        final long healthNs = health.advance(nowNs);
         alarm.set(Math.min(fsm.nextDeadlineNs(), healthNs));
         return this;
     }
 
-    private void apply(final HealthEffect effect) {
-        if (effect instanceof HealthEffect.Send send) {
-            frames.sendBeacon(send.peers(), send.beacon());
-        } else if (effect instanceof HealthEffect.Exclude exclude) {
-            exclude.culprits().forEach(sickness::excluded);
-            final NodeSet nodes = NodeSet.copyOf(
-                    exclude.culprits().stream().map(SickNode::node).toList());
-            apply(MembershipInput.NODE_SILENT, () -> fsm.onSilent(nodes, time.nowNs(), effects));
-        } else if (effect instanceof HealthEffect.KeepOut keepOut) {
-            fsm.onUnfit(keepOut.nodes());
-        } else if (effect instanceof HealthEffect.Banned banned) {
-            sickness.banned(banned);
-            probe.quarantined(banned.culprit().node(), banned.holdNs());
-        }
-    }
-
-    private HealthTimers healthTimers() {
-        return HealthTimers.of(settings.tokenNs(), settings.consensusNs(), lease.silenceNs());
-    }
-
-    private List<SickNode> sickNodes() {
-        return Stream.concat(
-                        health.sickNodes().stream(),
-                        lease.stalling().asList().stream().map(node -> new SickNode(node, Symptom.STALLS)))
-                .toList();
+    private void exclude(final NodeSet nodes) {
+        apply(MembershipInput.NODE_SILENT, () -> fsm.onSilent(nodes, time.nowNs(), effects));
     }
 
     @Override
@@ -551,7 +522,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     public void stateEntered(final MembershipEffect.StateEntered effect) {
         log.entered(effect);
         if (effect.state() == StateName.GATHER) {
-            health.onStalled(time.nowNs(), Deadlines.NONE);
+            health.check().onStalled(time.nowNs(), Deadlines.NONE);
         }
     }
 }

@@ -41,6 +41,13 @@ final class MembershipLog {
                 TimeUnit.NANOSECONDS.toMillis(settings.consensusNs()));
     }
 
+    void notStored(final Throwable failure) {
+        TOTEM.error(
+                "The sequence number of the next ring cannot be stored: {}. The write is repeated every second."
+                        + " Until it succeeds, this node stays out of rings that need it",
+                failure.getMessage());
+    }
+
     /** Logs a faulty link that prevents rings from merging. */
     void linkFault(final LinkFault fault) {
         TOTEM.info("{}", fault);

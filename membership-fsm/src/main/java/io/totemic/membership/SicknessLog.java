@@ -48,11 +48,4 @@ final class SicknessLog {
                 banned.culprit().node(),
                 TimeUnit.NANOSECONDS.toMillis(banned.holdNs()));
     }
-
-    void notStored(final Throwable failure) {
-        TOTEM.error(
-                "The sequence number of the next ring cannot be stored: {}. The write is repeated every second."
-                        + " Until it succeeds, this node stays out of rings that need it",
-                failure.getMessage());
-    }
 }

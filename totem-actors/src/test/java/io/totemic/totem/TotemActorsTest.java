@@ -159,7 +159,7 @@ class TotemActorsTest {
                         new HolderCommand.SettingsChanged(SETTINGS),
                         new HolderCommand.GetAcceptedTokens(acceptedTokens.getRef())));
 
-        assertThat(names(membership)).containsExactly("FirstTokenSeen", "RecoveryComplete");
+        assertThat(names(membership)).containsExactly("FirstTokenSeen", "RecoveryComplete", "RingStalled");
         assertThat(names(tracker)).containsExactly("SealPassed", "Originated");
         assertThat(cpg.getAllReceived()).containsExactly(new ServiceEvent.CreditReturned(3));
         assertThat(acceptedTokens.receiveMessage()).isEqualTo(5L);

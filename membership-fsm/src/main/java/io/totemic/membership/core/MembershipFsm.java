@@ -10,6 +10,7 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.message.CommitToken;
@@ -216,6 +217,11 @@ public final class MembershipFsm {
         formation.connectivity.unfit(nodes);
     }
 
+    /** Whether the members of the last ring can exclude a node that holds them up. */
+    public boolean judgesByProgress() {
+        return formation.judgesByProgress();
+    }
+
     /** Whether the protocol has started, and this node has not left. */
     public boolean isListening() {
         return formation.isListening();
@@ -226,7 +232,7 @@ public final class MembershipFsm {
      *
      * @param isWaitingForDisk whether something other than the ring sequence waits for the disk
      */
-    public RingOutline view(final boolean isWaitingForDisk) {
+    public RingOutline outline(final PrimaryRule rule, final boolean isWaitingForDisk) {
         final NodeSet configured = formation.settings().configured();
         return new RingOutline(
                 formation.installedMembers(),
@@ -234,6 +240,7 @@ public final class MembershipFsm {
                 formation.state() instanceof Gather gather ? gather.unreadyStrangers() : NodeSet.EMPTY,
                 formation.understanding.thatMayHave(Capability.BEACONS, configured.minus(formation.self())),
                 configured.size(),
+                rule,
                 formation.judgesByProgress(),
                 isWaitingForDisk || formation.isWaitingForDisk());
     }

@@ -204,8 +204,11 @@ public final class LeaseKeeper {
     }
 
     private void tellMembership() {
-        final MembershipActor.LeaseNews news =
-                new MembershipActor.LeaseNews(lease.toleratedSilenceNs(), lease.isWaitingForDisk(), detector.banned());
+        final MembershipActor.LeaseNews news = new MembershipActor.LeaseNews(
+                lease.toleratedSilenceNs(),
+                lease.isWaitingForDisk(),
+                detector.banned(),
+                term.value().basis().rule());
         if (!news.equals(told)) {
             told = news;
             environment.membership().tell(news);

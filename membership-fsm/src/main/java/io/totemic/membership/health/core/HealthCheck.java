@@ -46,9 +46,6 @@ public final class HealthCheck {
         EXAMINING
     }
 
-    /** A sick node that has not been heard for so many deadlines is merely down. */
-    private static final int DEADLINES_UNTIL_DOWN = 10;
-
     /** For how long a late node is tolerated once the ring has needed it. */
     private static final long NEEDED_NS = 60_000_000_000L;
 
@@ -56,12 +53,7 @@ public final class HealthCheck {
     private final TreeMap<NodeId, PeerHealth> peers = new TreeMap<>();
     private final OwnHealth own = new OwnHealth();
     private final Bans bans = new Bans();
-
-    /** The absent nodes that this node has found sick, and the last time at which each of them still was. */
-    private final TreeMap<NodeId, Probation> probations = new TreeMap<>();
-
-    private record Probation(Symptom symptom, long sickNs) {}
-
+    private final Probations probations = new Probations();
     private HealthTimers timers;
     private RingOutline ring;
     private State state = State.QUIET;
@@ -90,17 +82,17 @@ public final class HealthCheck {
     }
 
     /** The membership protocol has made a step. */
-    public void onRing(final RingOutline view, final long nowNs) {
-        if (!view.members().equals(ring.members())) {
+    public void onRing(final RingOutline next, final long nowNs) {
+        if (!next.members().equals(ring.members())) {
             own.onOtherMembers();
-            final NodeSet joined = view.members().minus(ring.members());
-            probations.keySet().removeIf(joined::contains);
+            final NodeSet joined = next.members().minus(ring.members());
+            probations.end(joined::contains);
             bans.lift(joined::contains, nowNs);
             // With other nodes back, the ring may do without those that it needed.
             needed = joined.isSubsetOf(needed) ? needed : NodeSet.EMPTY;
         }
-        ring = view;
-        own.onDisk(view.isWaitingForDisk(), nowNs);
+        ring = next;
+        own.onDisk(next.isWaitingForDisk(), nowNs);
     }
 
     /**
@@ -223,7 +215,7 @@ public final class HealthCheck {
         final SortedMap<NodeId, Symptom> culprits = culprits(evidence, clear, nowNs);
         if (!culprits.isEmpty()) {
             out.add(new HealthEffect.Exclude(listOf(culprits)));
-            culprits.forEach((node, symptom) -> sentence(new SickNode(node, symptom), evidence, nowNs, out));
+            culprits.forEach((node, symptom) -> banIfUnseen(new SickNode(node, symptom), evidence, nowNs, out));
         }
         keepOut(unfit(evidence, clear, NodeSet.copyOf(culprits.keySet()), nowNs), out);
         sickNodes = listOf(toName(evidence, clear, nowNs));
@@ -287,21 +279,8 @@ public final class HealthCheck {
             // Rings that keep ending are better than a ring without a majority.
             culprits.values().removeIf(symptom -> symptom == Symptom.ENDS_RINGS);
         }
-        SortedMap<NodeId, Symptom> guess = new TreeMap<>();
-        if (state == State.EXAMINING && culprits.isEmpty()) {
-            guess = amongCandidates(evidence.suspected(), nowNs);
-            if (guess.isEmpty() && nowNs - stalledSinceNs >= timers.deadlineNs()) {
-                for (final NodeId stranger : ring.unready()) {
-                    // A minority gives up only a node that is evidently up, and so has chosen not to join.
-                    if (ring.isMajority(ring.members()) || evidence.reports().containsKey(stranger)) {
-                        guess.put(stranger, Symptom.DOES_NOT_JOIN);
-                    }
-                }
-            }
-            if (guess.isEmpty() && nowNs - stalledSinceNs >= timers.lastResortNs()) {
-                guess = amongCandidates(evidence.lastResort(), nowNs);
-            }
-        }
+        final SortedMap<NodeId, Symptom> guess =
+                state == State.EXAMINING && culprits.isEmpty() ? bestGuess(evidence, nowNs) : new TreeMap<>();
         if (!NodeSet.copyOf(guess.keySet()).equals(suspected)) {
             suspected = NodeSet.copyOf(guess.keySet());
             suspectedSinceNs = nowNs;
@@ -310,6 +289,22 @@ public final class HealthCheck {
             culprits.putAll(guess);
         }
         return culprits;
+    }
+
+    /** Whom to blame if no majority blames anybody. The longer the ring has stood still, the less proof is needed. */
+    private SortedMap<NodeId, Symptom> bestGuess(final Evidence evidence, final long nowNs) {
+        final SortedMap<NodeId, Symptom> guess = amongCandidates(evidence.suspected(), nowNs);
+        if (guess.isEmpty() && nowNs - stalledSinceNs >= timers.deadlineNs()) {
+            for (final NodeId stranger : ring.unready()) {
+                // A minority gives up only a node that is evidently up, and so has chosen not to join.
+                if (ring.isMajority(ring.members()) || evidence.reports().containsKey(stranger)) {
+                    guess.put(stranger, Symptom.DOES_NOT_JOIN);
+                }
+            }
+        }
+        return guess.isEmpty() && nowNs - stalledSinceNs >= timers.lastResortNs()
+                ? amongCandidates(evidence.lastResort(), nowNs)
+                : guess;
     }
 
     private SortedMap<NodeId, Symptom> amongCandidates(final SortedMap<NodeId, Symptom> found, final long nowNs) {
@@ -326,7 +321,7 @@ public final class HealthCheck {
     }
 
     /** Bans a culprit whose streams all work, since its beacons would let it return at once. */
-    private void sentence(
+    private void banIfUnseen(
             final SickNode culprit, final Evidence evidence, final long nowNs, final Effects<HealthEffect> out) {
         final boolean isUnseen =
                 evidence.reports().values().stream().noneMatch(each -> each.containsKey(culprit.node()));
@@ -339,7 +334,7 @@ public final class HealthCheck {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>(bans.inForce(nowNs));
         final TreeMap<NodeId, SortedMap<NodeId, Symptom>> reports = new TreeMap<>();
         final TreeMap<NodeId, Symptom> confessions = new TreeMap<>();
-        probations.keySet().retainAll(peers.keySet());
+        probations.end(node -> !peers.containsKey(node));
         peers.forEach((node, peer) -> {
             observe(node, peer, nowNs).ifPresent(symptom -> found.put(node, symptom));
             final TreeMap<NodeId, Symptom> report = new TreeMap<>();
@@ -357,23 +352,13 @@ public final class HealthCheck {
         return new Evidence(self, ring, reports, confessions);
     }
 
-    /** An absent node that was sick remains so until it has answered in time on all streams for a whole deadline. */
+    /** What this node itself finds wrong with a peer. */
     private Optional<Symptom> observe(final NodeId node, final PeerHealth peer, final long nowNs) {
         final Optional<Symptom> symptom = peer.symptom(timers, nowNs).or(() -> loss(peer, nowNs));
         if (!ring.members().contains(node) || !ring.candidates().contains(node)) {
-            symptom.filter(each -> each != Symptom.SILENT)
-                    .ifPresent(each -> probations.put(node, new Probation(each, nowNs)));
+            symptom.ifPresent(each -> probations.begin(node, each, nowNs));
         }
-        final Probation probation = probations.computeIfPresent(node, (same, last) -> {
-            if (!peer.isHeard(DEADLINES_UNTIL_DOWN * timers.deadlineNs(), nowNs)) {
-                return null;
-            }
-            if (!peer.isFit(timers, nowNs)) {
-                return new Probation(last.symptom, nowNs);
-            }
-            return nowNs - last.sickNs >= timers.deadlineNs() ? null : last;
-        });
-        return probation == null ? symptom : Optional.of(probation.symptom);
+        return probations.review(node, peer, timers, nowNs).or(() -> symptom);
     }
 
     /** Loss is the fault of a peer only if this node reaches a majority without loss. */

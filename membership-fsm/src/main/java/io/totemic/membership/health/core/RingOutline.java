@@ -5,6 +5,7 @@
 package io.totemic.membership.health.core;
 
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 
 /**
  * What the health check needs to know of the membership protocol.
@@ -14,6 +15,7 @@ import io.totemic.protocol.NodeSet;
  * @param unready candidates from outside the last ring that keep its members from agreeing on the next one
  * @param peers the other nodes of the nodelist, except for those that are known not to understand beacons
  * @param configured the number of nodes in the nodelist
+ * @param rule has the votes of the nodes; none without a quorum provider
  * @param hasBeacons whether all members understand beacons and make promises
  * @param isWaitingForDisk whether this node cannot enter the next ring before a write has ended
  */
@@ -23,10 +25,12 @@ public record RingOutline(
         NodeSet unready,
         NodeSet peers,
         int configured,
+        PrimaryRule rule,
         boolean hasBeacons,
         boolean isWaitingForDisk) {
 
+    /** Most nodes, so that no node judges alone, and most votes, so that a verdict never costs the quorum. */
     boolean isMajority(final NodeSet nodes) {
-        return 2 * nodes.size() > configured;
+        return 2 * nodes.size() > configured && (rule.votes().isEmpty() || rule.isMajority(nodes));
     }
 }

@@ -10,8 +10,10 @@ import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
+import io.totemic.protocol.TieBreaker;
 import io.totemic.protocol.message.Beacon;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,7 @@ class HealthCheckTest {
     private final TreeSet<String> verdicts = new TreeSet<>();
     private NodeSet members = ALL;
     private NodeSet keptOutByOne = NodeSet.EMPTY;
+    private PrimaryRule rule = PrimaryRule.QUORATE;
     private String faults = "";
     private long nowMs;
 
@@ -111,6 +114,18 @@ class HealthCheckTest {
     }
 
     @Test
+    void shouldKeepALateNodeWithoutWhoseVotesThereIsNoQuorum() {
+        final TreeMap<NodeId, Integer> votes = new TreeMap<>();
+        ALL.forEach(node -> votes.put(node, node.value() == 5 ? 5 : 1));
+        rule = new PrimaryRule(votes, TieBreaker.NONE, PrimaryRule.Trust.COUNTED_VOTES);
+        begin("5>1234:ALL:500");
+
+        run(10_000);
+
+        assertThat(verdicts).isEmpty();
+    }
+
+    @Test
     void shouldNotBlameANodeThatWasNeverAsked() {
         begin("3>1:ALL:lost");
         checks.forEach((node, check) -> check.onProgress());
@@ -132,7 +147,7 @@ class HealthCheckTest {
 
     private RingOutline outline(final NodeId node) {
         final NodeSet ring = members.contains(node) ? members : NodeSet.of(node);
-        return new RingOutline(ring, ring, NodeSet.EMPTY, ALL.minus(node), ALL.size(), true, false);
+        return new RingOutline(ring, ring, NodeSet.EMPTY, ALL.minus(node), ALL.size(), rule, true, false);
     }
 
     private void run(final long ms) {

@@ -212,7 +212,12 @@ class SickNodeTest {
             totem = {TOKEN, COEFFICIENT})
     void shouldBanANodeThatEndsOneRingAfterTheOther(final SimulatedCluster given) {
         given.host(3).edit(new ClusterSettings(3, new TreeMap<>(Map.of("token", "300")), false).cluster());
-        cluster = given.start().awaitOneRing().awaitRing(MINUTE, 1, 2).runFor(Duration.ofSeconds(1));
+        cluster = given.start().awaitOneRing();
+        for (int second = 0; second < 6; second++) {
+            // The last sender holds the token.
+            cluster.act(new Action.Send(NodeId.of(1), 1, 10)).runFor(Duration.ofSeconds(1));
+        }
+        cluster.expectMembers(nodes(1, 2), 1, 2);
         final NodeView without = cluster.view(1);
 
         assertThat(cluster.runFor(Duration.ofSeconds(3)).view(1)).isEqualTo(without);
