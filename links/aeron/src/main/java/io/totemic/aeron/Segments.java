@@ -14,7 +14,6 @@ import org.agrona.BitUtil;
 final class Segments {
 
     /** In a receiver's report, after the session id. */
-
     private static final int REPORTED_SESSION_ID_OFFSET = 8;
 
     private Segments() {}

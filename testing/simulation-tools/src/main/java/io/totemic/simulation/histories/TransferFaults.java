@@ -4,13 +4,13 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.protocol.SickNode;
-import java.util.List;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.SickNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
