@@ -74,7 +74,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      * same message since {@code missingSinceNs}. Each of the times is {@code Deadlines.NONE} if that is not so any
      * longer.
      */
-    public record RingStalled(RingId ringId, long sinceNs, long missingSinceNs) implements Command {}
+    public record RingStalled(RingId ringId, long sinceNs, long missingSinceNs, int aru) implements Command {}
 
     /**
      * From the lease.
@@ -373,7 +373,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     private Behavior<Command> onRingStalled(final RingStalled stalled) {
         if (stalled.sinceNs() != Deadlines.NONE) {
-            health.check().onStalled(stalled.sinceNs(), stalled.missingSinceNs());
+            health.check().onStalled(stalled.sinceNs());
+            health.check().onMissingData(stalled.missingSinceNs(), stalled.aru());
         } else if (isOperationalOn(stalled.ringId())) {
             health.check().onProgress();
         }
@@ -522,7 +523,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     public void stateEntered(final MembershipEffect.StateEntered effect) {
         log.entered(effect);
         if (effect.state() == StateName.GATHER) {
-            health.check().onStalled(time.nowNs(), Deadlines.NONE);
+            health.check().onStalled(time.nowNs());
+            health.check().onMissingData(Deadlines.NONE, 0);
         }
     }
 }

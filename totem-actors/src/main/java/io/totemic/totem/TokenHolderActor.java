@@ -144,7 +144,8 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
         effects.drainTo(HolderEffect::applyTo, this);
         final StallWatch.Report stall = core.stalls().poll(time.nowNs());
         if (stall != null) {
-            membership.tell(new MembershipActor.RingStalled(stall.ringId(), stall.sinceNs(), stall.missingSinceNs()));
+            membership.tell(new MembershipActor.RingStalled(
+                    stall.ringId(), stall.sinceNs(), stall.missingSinceNs(), stall.aru()));
         }
         alarm.set(Math.min(core.nextDeadlineNs(), core.stalls().nextNs()));
         lease.rotated(core.ringId(), core.leaseSinceNs(), core.tokenCameNs(), core.leaseTermNs());

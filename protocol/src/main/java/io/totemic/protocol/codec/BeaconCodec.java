@@ -16,9 +16,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Frame type 8. After the header: number u32, stamp u32, stream u8, request u8, the numbers of receipts and of findings
- * u16 each; for each receipt node, stamp, time held and gaps, u32 each; for each finding node u32 and symptom u8; an
- * optional {@link Appendix}.
+ * Frame type 8. After the header: number u32, stamp u32, stream u8, request u8, interval u16, aru u32, the numbers of
+ * receipts and of findings u16 each; for each receipt node, stamp, time held and gaps, u32 each; for each finding node
+ * u32 and symptom u8; an optional {@link Appendix}.
  */
 final class BeaconCodec {
 
@@ -26,9 +26,11 @@ final class BeaconCodec {
     private static final int STAMP_OFFSET = 17;
     private static final int CHANNEL_OFFSET = 21;
     private static final int REQUEST_OFFSET = 22;
-    private static final int RECEIPTS_OFFSET = 23;
-    private static final int FINDINGS_OFFSET = 25;
-    private static final int LISTS_OFFSET = 27;
+    private static final int INTERVAL_OFFSET = 23;
+    private static final int ARU_OFFSET = 25;
+    private static final int RECEIPTS_OFFSET = 29;
+    private static final int FINDINGS_OFFSET = 31;
+    private static final int LISTS_OFFSET = 33;
     private static final int RECEIPT_BYTES = 16;
     private static final int FINDING_BYTES = 5;
 
@@ -59,6 +61,8 @@ final class BeaconCodec {
         buffer.putInt(offset + STAMP_OFFSET, beacon.stampMs(), order);
         buffer.putByte(offset + CHANNEL_OFFSET, (byte) CHANNELS.indexOf(beacon.channel()));
         buffer.putByte(offset + REQUEST_OFFSET, (byte) REQUESTS.indexOf(beacon.request()));
+        buffer.putShort(offset + INTERVAL_OFFSET, (short) beacon.intervalMs(), order);
+        buffer.putInt(offset + ARU_OFFSET, beacon.aru(), order);
         buffer.putShort(offset + RECEIPTS_OFFSET, (short) beacon.receipts().size(), order);
         buffer.putShort(offset + FINDINGS_OFFSET, (short) beacon.findings().size(), order);
         int at = offset + LISTS_OFFSET;
@@ -127,6 +131,8 @@ final class BeaconCodec {
                 buffer.getInt(offset + NUMBER_OFFSET, order),
                 buffer.getInt(offset + STAMP_OFFSET, order),
                 REQUESTS.get(buffer.getByte(offset + REQUEST_OFFSET)),
+                Short.toUnsignedInt(buffer.getShort(offset + INTERVAL_OFFSET, order)),
+                buffer.getInt(offset + ARU_OFFSET, order),
                 receipts,
                 findings);
     }

@@ -16,6 +16,9 @@ import java.util.List;
  * @param number counts the beacons of the sender on this stream
  * @param stampMs the clock of the sender, which wraps around
  * @param request what the receivers are to do
+ * @param intervalMs how often the sender needs beacons, 0 to 65535
+ * @param aru up to which the sender has received all messages of its ring; has a meaning only if it finds data lost on
+ *     itself
  * @param receipts the last beacon that the sender has received from each node on this stream
  * @param findings the nodes that the sender finds sick, which may include the sender itself
  */
@@ -25,6 +28,8 @@ public record Beacon(
         int number,
         int stampMs,
         Request request,
+        int intervalMs,
+        int aru,
         List<Receipt> receipts,
         List<SickNode> findings)
         implements TotemMessage {

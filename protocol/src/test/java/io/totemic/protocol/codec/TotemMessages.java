@@ -129,9 +129,9 @@ final class TotemMessages {
         return Combinators.combine(
                         nodes(),
                         Arbitraries.of(Beacon.Channel.class),
-                        any,
-                        any,
+                        any.list().ofSize(3),
                         Arbitraries.of(Beacon.Request.class),
+                        Arbitraries.integers().between(0, 65_535),
                         Combinators.combine(nodes(), any, any, any)
                                 .as(Beacon.Receipt::new)
                                 .list()
@@ -140,7 +140,16 @@ final class TotemMessages {
                                 .as(SickNode::new)
                                 .list()
                                 .ofMaxSize(8))
-                .as(Beacon::new);
+                .as((sender, channel, numbers, request, intervalMs, receipts, findings) -> new Beacon(
+                        sender,
+                        channel,
+                        numbers.get(0),
+                        numbers.get(1),
+                        request,
+                        intervalMs,
+                        numbers.get(2),
+                        receipts,
+                        findings));
     }
 
     static Arbitrary<Pulse> pulses() {

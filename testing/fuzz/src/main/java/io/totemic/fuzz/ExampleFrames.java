@@ -74,6 +74,8 @@ final class ExampleFrames {
                         2,
                         7,
                         Beacon.Request.WITNESS,
+                        100,
+                        12,
                         List.of(new Beacon.Receipt(THREE, 5, 1, 0)),
                         List.of(new SickNode(THREE, Symptom.LATE))),
                 new Nodelist(

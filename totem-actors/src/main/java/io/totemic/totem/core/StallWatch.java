@@ -24,8 +24,9 @@ public final class StallWatch {
      * @param sinceNs when the ring last made progress; {@code Deadlines.NONE} if it makes progress now
      * @param missingSinceNs since when this node has been missing the same message; {@code Deadlines.NONE} if it misses
      *     none
+     * @param aru up to which this node has received all messages
      */
-    public record Report(RingId ringId, long sinceNs, long missingSinceNs) {}
+    public record Report(RingId ringId, long sinceNs, long missingSinceNs, int aru) {}
 
     private RingId ringId;
     private boolean isSynchronised;
@@ -94,7 +95,7 @@ public final class StallWatch {
         }
         reportedSinceNs = sinceNs;
         reportedMissingSinceNs = missingNs;
-        return new Report(ringId, sinceNs, missingNs);
+        return new Report(ringId, sinceNs, missingNs, ownAru);
     }
 
     private static long reportable(final long sinceNs, final long nowNs) {

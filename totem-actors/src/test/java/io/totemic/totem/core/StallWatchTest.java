@@ -72,7 +72,7 @@ class StallWatchTest {
 
         watch.onSynchronised();
 
-        assertThat(watch.poll(MS)).isEqualTo(new StallWatch.Report(RING, Deadlines.NONE, Deadlines.NONE));
+        assertThat(watch.poll(MS)).isEqualTo(new StallWatch.Report(RING, Deadlines.NONE, Deadlines.NONE, 1));
     }
 
     private static String ms(final long ns) {

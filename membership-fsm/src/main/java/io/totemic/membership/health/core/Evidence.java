@@ -8,6 +8,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Symptom;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,12 +17,14 @@ import java.util.TreeMap;
  *
  * @param reports the findings of this node, and of each witness: a node that answers this one in time on all streams
  * @param confessions what nodes say of themselves, including nodes that are no witnesses
+ * @param stuckAt the aru of each node that says that it misses a message
  */
 record Evidence(
         NodeId self,
         RingOutline ring,
         SortedMap<NodeId, SortedMap<NodeId, Symptom>> reports,
-        SortedMap<NodeId, Symptom> confessions) {
+        SortedMap<NodeId, Symptom> confessions,
+        SortedMap<NodeId, Integer> stuckAt) {
 
     /** Whether a ring with such a node is slow or unsteady, but still better than none. */
     static boolean isTolerable(final Symptom symptom) {
@@ -84,20 +87,17 @@ record Evidence(
     }
 
     /**
-     * Beacons get through, but messages do not, for example because they are longer. If a minority misses messages, it
-     * does not receive. If all but a minority miss them, that minority is not heard.
+     * Beacons get through, but messages do not, for example because they are longer. Healthy nodes have each other's
+     * messages, so they all miss the same one, or none. The culprits are the nodes that differ from such a majority.
      */
     private SortedMap<NodeId, Symptom> causeOfMissingData() {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>();
-        final NodeSet missing = NodeSet.copyOf(ring.candidates().asList().stream()
-                .filter(node -> confessions.get(node) == Symptom.DATA_LOST)
+        final NodeSet culprits = NodeSet.copyOf(ring.candidates().asList().stream()
+                .filter(node -> !Objects.equals(stuckAt.get(node), stuckAt.get(self)))
                 .toList());
-        if (!missing.isEmpty() && ring.candidates().isSubsetOf(witnesses())) {
-            final NodeSet culprits =
-                    ring.isMajority(missing) ? ring.candidates().minus(missing) : missing;
-            if (canSpare(culprits)) {
-                culprits.forEach(node -> found.put(node, Symptom.DATA_LOST));
-            }
+        if (ring.candidates().isSubsetOf(witnesses())
+                && ring.isMajority(ring.candidates().minus(culprits))) {
+            culprits.forEach(node -> found.put(node, Symptom.DATA_LOST));
         }
         return found;
     }
@@ -105,8 +105,14 @@ record Evidence(
     /** With no majority to ask, the nodes with which this node cannot form a ring. */
     SortedMap<NodeId, Symptom> lastResort() {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>(own());
-        if (!confessions.containsKey(self)) {
-            found.putAll(confessions);
+        if (!ownFaults().containsKey(self)) {
+            found.putAll(ownFaults());
+        }
+        // Nodes that miss different messages, or of which only one misses any, do not exchange data.
+        for (final NodeId node : witnesses()) {
+            if (!Objects.equals(stuckAt.get(node), stuckAt.get(self))) {
+                found.putIfAbsent(node, Symptom.DATA_LOST);
+            }
         }
         found.values().removeIf(symptom -> isTolerable(symptom) || symptom == Symptom.SILENT);
         return found;

@@ -49,6 +49,8 @@ public final class HealthCheck {
     /** For how long a late node is tolerated once the ring has needed it. */
     private static final long NEEDED_NS = 60_000_000_000L;
 
+    private static final long INTERVAL_MIN_NS = 10_000_000L;
+
     private final NodeId self;
     private final TreeMap<NodeId, PeerHealth> peers = new TreeMap<>();
     private final OwnHealth own = new OwnHealth();
@@ -95,21 +97,23 @@ public final class HealthCheck {
         own.onDisk(next.isWaitingForDisk(), nowNs);
     }
 
-    /**
-     * The ring has made no progress since {@code sinceNs}.
-     *
-     * @param missingSinceNs since when this node has been missing the same message; {@code Deadlines.NONE} if it misses
-     *     none
-     */
-    public void onStalled(final long sinceNs, final long missingSinceNs) {
+    /** The ring has made no progress since {@code sinceNs}. */
+    public void onStalled(final long sinceNs) {
         stalledSinceNs = Math.min(stalledSinceNs, sinceNs);
-        own.onMissingData(missingSinceNs);
+    }
+
+    /**
+     * This node has been missing the message after {@code aru} since this time; {@code Deadlines.NONE} if it misses
+     * none.
+     */
+    public void onMissingData(final long sinceNs, final int aru) {
+        own.onMissingData(sinceNs, aru);
     }
 
     /** The ring is synchronised, and its messages are being delivered. */
     public void onProgress() {
         stalledSinceNs = Deadlines.NONE;
-        own.onMissingData(Deadlines.NONE);
+        own.onMissingData(Deadlines.NONE, 0);
     }
 
     /** This node ends its ring, because it misses the token or its lease has run out. */
@@ -168,12 +172,20 @@ public final class HealthCheck {
                 // The others owe no answers to a node that does not ask, or that has stood still itself.
                 peers.values().forEach(peer -> peer.excuse(nowNs));
             }
-            beaconNs = nowNs + timers.intervalNs();
+            beaconNs = nowNs + intervalNs(nowNs);
             peers.keySet().removeIf(node -> !ring.peers().contains(node));
             ring.peers().forEach(node -> peer(node, nowNs));
             judge(nowNs, out);
         }
         return beaconNs;
+    }
+
+    /** A node with shorter timers would take the usual interval of this one for loss. */
+    private long intervalNs(final long nowNs) {
+        return peers.values().stream()
+                .filter(peer -> peer.isHeard(timers.deadlineNs(), nowNs))
+                .mapToLong(peer -> Math.max(INTERVAL_MIN_NS, peer.wantedIntervalNs()))
+                .reduce(timers.intervalNs(), Math::min);
     }
 
     private State stateAt(final long nowNs) {
@@ -349,7 +361,14 @@ public final class HealthCheck {
         });
         own.symptom(timers, nowNs).ifPresent(symptom -> confessions.put(self, symptom));
         reports.put(self, found);
-        return new Evidence(self, ring, reports, confessions);
+        final TreeMap<NodeId, Integer> stuckAt = new TreeMap<>();
+        confessions.forEach((node, symptom) -> {
+            if (symptom == Symptom.DATA_LOST) {
+                stuckAt.put(
+                        node, node.equals(self) ? own.aru() : peers.get(node).aru());
+            }
+        });
+        return new Evidence(self, ring, reports, confessions, stuckAt);
     }
 
     /** What this node itself finds wrong with a peer. */
@@ -395,7 +414,15 @@ public final class HealthCheck {
             out.add(new HealthEffect.Send(
                     ring.peers(),
                     new Beacon(
-                            self, channel, beaconsSent, PeerHealth.stampOf(nowNs), request(), receipts, listOf(said))));
+                            self,
+                            channel,
+                            beaconsSent,
+                            PeerHealth.stampOf(nowNs),
+                            request(),
+                            (int) (timers.intervalNs() / PeerHealth.NS_PER_MS),
+                            own.aru(),
+                            receipts,
+                            listOf(said))));
         }
     }
 

@@ -18,6 +18,7 @@ final class OwnHealth {
 
     private long diskSinceNs = Deadlines.NONE;
     private long missingSinceNs = Deadlines.NONE;
+    private int aru;
     private int ringsEnded;
     private long ringEndedNs = PeerHealth.NEVER_NS;
 
@@ -26,8 +27,13 @@ final class OwnHealth {
     }
 
     /** This node has been missing the same message since this time; {@code Deadlines.NONE} if it misses none. */
-    void onMissingData(final long sinceNs) {
+    void onMissingData(final long sinceNs, final int newAru) {
         missingSinceNs = sinceNs;
+        aru = newAru;
+    }
+
+    int aru() {
+        return aru;
     }
 
     /** This node has ended its ring, and no other node has given it a reason. */

@@ -20,7 +20,7 @@ final class PeerHealth {
     /** Earlier than any time, and far enough from the limit for differences not to overflow. */
     static final long NEVER_NS = Long.MIN_VALUE / 4;
 
-    private static final long NS_PER_MS = 1_000_000L;
+    static final long NS_PER_MS = 1_000_000L;
 
     /** One stream, in both directions. */
     private static final class Path {
@@ -46,6 +46,8 @@ final class PeerHealth {
     private final Gaps inbound = new Gaps();
     private final Gaps outbound = new Gaps();
     private List<SickNode> report = List.of();
+    private int aru;
+    private long wantedIntervalNs;
 
     PeerHealth(final NodeId node, final long nowNs) {
         this.node = node;
@@ -74,6 +76,8 @@ final class PeerHealth {
         path.receivedStampMs = beacon.stampMs();
         path.receivedNs = nowNs;
         report = beacon.findings();
+        aru = beacon.aru();
+        wantedIntervalNs = beacon.intervalMs() * NS_PER_MS;
         for (final Beacon.Receipt receipt : beacon.receipts()) {
             if (receipt.node().equals(self) && receipt.stampMs() != path.confirmedStampMs) {
                 path.confirmedStampMs = receipt.stampMs();
@@ -164,6 +168,14 @@ final class PeerHealth {
     /** The findings in the peer's last beacon. */
     List<SickNode> report() {
         return report;
+    }
+
+    int aru() {
+        return aru;
+    }
+
+    long wantedIntervalNs() {
+        return wantedIntervalNs;
     }
 
     private long latest(final ToLongFunction<Path> time) {

@@ -38,8 +38,11 @@ final class Probations {
         if (nowNs - sickNs >= timers.deadlineNs()) {
             return Optional.empty();
         }
-        probations.put(node, new Probation(last.symptom, sickNs));
-        return Optional.of(last.symptom);
+        // A stream that was dead may come back with loss, which a ring that needs the node can live with.
+        final boolean isOnlyLossy = peer.isTimely(timers.recentNs(), nowNs) && !peer.isFit(timers, nowNs);
+        final Symptom symptom = isOnlyLossy ? Symptom.LOSSY : last.symptom;
+        probations.put(node, new Probation(symptom, sickNs));
+        return Optional.of(symptom);
     }
 
     void end(final Predicate<NodeId> isEnded) {

@@ -6,7 +6,6 @@ package io.totemic.membership.health.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -79,10 +78,7 @@ class HealthCheckTest {
 
     @Test
     void shouldKeepACulpritOutUntilItHasBeenFitForTheDeadline() {
-        begin("1234>5:DATA:lost");
-        run(1300);
-        members = nodes("1234");
-        checks.values().forEach(HealthCheck::onProgress);
+        keepFiveOut();
 
         run(5000);
         assertThat(checks.get(NodeId.of(1)).state()).isEqualTo(HealthCheck.State.GUARDING);
@@ -129,7 +125,7 @@ class HealthCheckTest {
     void shouldNotBlameANodeThatWasNeverAsked() {
         begin("3>1:ALL:lost");
         checks.forEach((node, check) -> check.onProgress());
-        checks.get(NodeId.of(3)).onStalled(0, Deadlines.NONE);
+        checks.get(NodeId.of(3)).onStalled(0);
 
         run(3000);
 
@@ -137,11 +133,47 @@ class HealthCheckTest {
         assertThat(verdicts).isEmpty();
     }
 
+    @Test
+    void shouldReadmitANeededNodeWhoseDeadStreamComesBackWithLoss() {
+        keepFiveOut();
+        faults = "1234>5:DATA:half";
+        run(3000);
+
+        checks.values().forEach(check -> check.onReadmit(nowMs * MS));
+        run(500);
+
+        assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
+    }
+
+    @Test
+    void shouldReadmitARecoveredNodeThatHasLongerTimers() {
+        keepFiveOut();
+        checks.forEach((node, check) -> check.onTimers(timers(node.value() == 5 ? 0 : 300)));
+        faults = "-";
+
+        run(3000);
+
+        assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
+    }
+
+    private void keepFiveOut() {
+        begin("1234>5:DATA:lost");
+        run(1300);
+        members = nodes("1234");
+        checks.values().forEach(HealthCheck::onProgress);
+        run(500);
+        assertThat(keptOutByOne).isEqualTo(nodes("5"));
+    }
+
+    private static HealthTimers timers(final long silenceMs) {
+        return HealthTimers.of(3000 * MS, 3600 * MS, silenceMs * MS);
+    }
+
     private void begin(final String given) {
         faults = given;
         for (final NodeId node : ALL) {
-            checks.put(node, new HealthCheck(node, HealthTimers.of(3000 * MS, 3600 * MS, 900 * MS), outline(node)));
-            checks.get(node).onStalled(0, Deadlines.NONE);
+            checks.put(node, new HealthCheck(node, timers(900), outline(node)));
+            checks.get(node).onStalled(0);
         }
     }
 

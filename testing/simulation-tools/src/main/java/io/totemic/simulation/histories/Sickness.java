@@ -63,12 +63,14 @@ enum Sickness {
                     }
                     case LOST_LONG_DATA -> {
                         final NodeSet others = cluster.all().minus(node);
-                        final boolean isInbound = random.nextBoolean();
-                        cluster.loseLongData(
-                                isInbound ? others : NodeSet.of(node),
-                                isInbound ? NodeSet.of(node) : others,
-                                SHORT_FRAME_BYTES);
-                        yield new Course(isInbound ? "inbound" : "outbound", Duration.ZERO);
+                        final String direction = direction(random);
+                        if (!direction.equals("outbound")) {
+                            cluster.loseLongData(others, NodeSet.of(node), SHORT_FRAME_BYTES);
+                        }
+                        if (!direction.equals("inbound")) {
+                            cluster.loseLongData(NodeSet.of(node), others, SHORT_FRAME_BYTES);
+                        }
+                        yield new Course(direction, Duration.ZERO);
                     }
                     case LOST_TOKENS -> degrade(cluster, node, List.of(FrameStream.TOKEN), lost);
                     case LOST_CONTROL -> degrade(cluster, node, List.of(FrameStream.CONTROL), lost);
@@ -105,8 +107,7 @@ enum Sickness {
             final List<FrameStream> streams,
             final LinkConditions conditions) {
         final NodeSet others = cluster.all().minus(node);
-        final String direction =
-                List.of("inbound", "outbound", "both ways").get(cluster.random().nextInt(3));
+        final String direction = direction(cluster.random());
         if (!direction.equals("outbound")) {
             cluster.act(new Action.Degrade(others, NodeSet.of(node), streams, conditions));
         }
@@ -116,6 +117,10 @@ enum Sickness {
         return new Course(
                 streams + " " + direction,
                 Duration.ofNanos(conditions.minDelayNs() * (direction.equals("both ways") ? 2 : 1)));
+    }
+
+    private static String direction(final SplittableRandom random) {
+        return List.of("inbound", "outbound", "both ways").get(random.nextInt(3));
     }
 
     private static Course slowDisk(final SimulatedCluster cluster, final NodeId node, final Duration write) {

@@ -132,9 +132,13 @@ class SickNodeTest {
             nodes = 3,
             seeds = 2,
             totem = {TOKEN, COEFFICIENT, SILENCE})
-    void shouldBanANodeThatReceivesOnlyShortFrames(final SimulatedCluster given) {
+    void shouldBanANodeThatExchangesOnlyShortFrames(final SimulatedCluster given) {
         start(given, 1, 2);
         cluster.loseLongData(nodes(1, 2), nodes(3), Sickness.SHORT_FRAME_BYTES);
+        if (cluster.seed() % 2 == 0) {
+            cluster.loseLongData(nodes(3), nodes(1, 2), Sickness.SHORT_FRAME_BYTES);
+            cluster.act(new Action.Send(NodeId.of(3), 20, 1000));
+        }
         service.runFor(A_WHILE);
         cluster.expectMembers(nodes(1, 2), 1, 2);
         assertThat(sickNodesOf(1)).containsExactly(new SickNode(NodeId.of(3), Symptom.DATA_LOST));
@@ -217,10 +221,10 @@ class SickNodeTest {
             // The last sender holds the token.
             cluster.act(new Action.Send(NodeId.of(1), 1, 10)).runFor(Duration.ofSeconds(1));
         }
-        cluster.expectMembers(nodes(1, 2), 1, 2);
+        cluster.awaitRing(A_WHILE, 1, 2);
         final NodeView without = cluster.view(1);
 
-        assertThat(cluster.runFor(Duration.ofSeconds(3)).view(1)).isEqualTo(without);
+        assertThat(cluster.runFor(Duration.ofSeconds(2)).view(1)).isEqualTo(without);
         assertThat(sickNodesOf(1)).containsExactly(new SickNode(NodeId.of(3), Symptom.ENDS_RINGS));
     }
 }
