@@ -49,6 +49,13 @@ static void require(int holds, const char *what) {
     exit(1);
 }
 
+static int is_among(int interface, const int *ports, int count) {
+    for (int port = 0; port < count; port++) {
+        if (ports[port] == interface) return 1;
+    }
+    return 0;
+}
+
 static void forward(int wire, const struct packet *packet, const int *ports, int count) {
     const unsigned char *frame = packet->content.frame;
     int is_unicast = count > 2 && !(frame[0] & 1) &&
@@ -83,6 +90,8 @@ int main(int argc, char **argv) {
             packet->length = recvfrom(wire, &packet->content, sizeof packet->content, MSG_DONTWAIT | MSG_TRUNC,
                                       (struct sockaddr *)&packet->from, &(socklen_t){sizeof packet->from});
             if (packet->length < 0) break;
+            /* The socket sees all interfaces of the namespace, also those of a bridge beside this switch. */
+            if (!is_among(packet->from.sll_ifindex, ports, count)) continue;
             require(packet->length <= (ssize_t)sizeof packet->content, "a packet is longer than the MTU");
             packet->due_ns = now_ns() + delay_ns;
             if (packet->from.sll_pkttype != PACKET_OUTGOING) next++;
