@@ -116,7 +116,7 @@ final class KeyTable {
             model | string | | | | If set, a quorum device is expected to vote. corosync-qdevice casts its votes.
             votes | u32 | votes | votes of all nodes but one | 0..1000000 | Votes of the device.
             timeout | u32 | ms | 10000 | 0, 1..1000000000 | Maximum time between two polls of the device. Too small: one late poll removes its votes. Too large: the votes of a dead device still count.
-            sync_timeout | u32 | ms | 30000 | 0, 1..1000000000 | Maximum time for which a membership change waits for the device. Too small: the decision is made without it. Too large: a dead device delays the decision.
+            sync_timeout | u32 | ms | 30000 | 0, 1..1000000000 | Maximum time for which a membership change waits for the device; half a second if the members have quorum without it. Too small: the decision is made without it. Too large: a dead device delays the decision.
 
             [logging]
             to_stderr | bool | | yes | yes, on, true, 1, no, off, false, 0 | Whether log lines go to standard error.
