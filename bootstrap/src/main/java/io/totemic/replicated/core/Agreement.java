@@ -11,6 +11,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -126,20 +127,28 @@ final class Agreement {
     }
 
     /**
-     * A life that most of its replicas still have was not succeeded by another. A later file of another life then has
-     * nothing that was confirmed here, and may come from another cluster with the same identity.
+     * Nothing was confirmed here in a later life if half of its own nodes still have an earlier one. Its files may come
+     * from another cluster with the same identity. An operator can begin a life on fewer nodes, so a majority of the
+     * earlier life alone proves nothing.
      */
     private void preferLifeOfMajority() {
         Reports rest = reports;
+        final List<NodeSet> laterSets = new ArrayList<>();
         while (!rest.isChosenLifeEnough()) {
-            if (!rest.chosen().isKnown() || !rest.ofChosen().allMatch(Report::isFromFile)) {
+            if (!rest.chosen().isKnown()
+                    || !rest.chosenSet().hasNodes()
+                    || !rest.ofChosen().allMatch(Report::isFromFile)) {
                 return;
             }
+            laterSets.addAll(rest.chosenSet().sets());
             final long life = rest.chosen().life();
             rest = rest.disregarding(
                     report -> report.isFromFile() && report.version().life() == life);
         }
-        count(rest);
+        final NodeSet holders = rest.ofChosenLife().nodesWhere(Report::counts);
+        if (laterSets.stream().allMatch(set -> ReplicaSet.isHalf(holders, set))) {
+            count(rest);
+        }
     }
 
     /**

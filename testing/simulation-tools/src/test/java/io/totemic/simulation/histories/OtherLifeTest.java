@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
 import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,23 @@ final class OtherLifeTest {
         assertThat(cluster.totemic(2).replicas().areServing()).isFalse();
         cluster.heal().awaitOneRing();
         assertThat(valueOn(2)).isEqualTo("new");
+    }
+
+    /** The majority of the earlier life says nothing about a life that an operator has begun on fewer nodes. */
+    @SimulatedTest(nodes = 5, seeds = 2)
+    void shouldNotOverruleAForcedRecoveryOnOtherNodes(final SimulatedCluster simulated) {
+        List.of(4, 5).forEach(simulated::host);
+        begin(simulated);
+        cluster.start().await(maps.on(1).put("key", "old"), LIMIT);
+        cluster.runFor(A_WHILE).kill(1, 2, 3, 4, 5).start(1, 2).runFor(A_WHILE);
+        cluster.act(new Action.SetExpectedVotes(NodeId.of(1), 2)).runFor(A_WHILE);
+        cluster.await(cluster.totemic(1).replicas().begin("totemic.map/orders"), LIMIT);
+        cluster.await(maps.on(1).put("key", "recovered"), LIMIT);
+
+        cluster.runFor(A_WHILE).kill(1, 2).partition(nodes(1, 3, 4, 5)).start(1).runFor(Duration.ofMillis(100));
+        cluster.start(3, 4, 5).runFor(A_WHILE).heal().start(2).runFor(A_WHILE);
+
+        assertThat(valueOn(3)).isEqualTo("recovered");
     }
 
     @SimulatedTest(nodes = 3, seeds = 2)
