@@ -85,8 +85,12 @@ public final class Vigil {
             isLeaving &= !(notice instanceof ReplicaMessage.Aside);
         } else if (notice instanceof ReplicaMessage.Overdue overdue && !isOut()) {
             probe(out);
-            isAwaited |= overdue.awaited().contains(self);
-            canBeSpared = overdue.canBeSpared();
+
+            if (overdue.awaited().contains(self)) {
+                isAwaited = true;
+                // The verdict is about the awaited members only.
+                canBeSpared = overdue.canBeSpared();
+            }
         }
     }
 
