@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Reads the application's {@code application.conf} and system properties. The library for that would read
@@ -27,9 +29,34 @@ public final class ApplicationConfig {
     /** The settings, with substitutions not yet resolved. */
     public static Config load() {
         final ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        final boolean hasSpringBoot = loader != null && loader.getResource(SPRING_BOOT) != null;
+        final boolean hasSpringBoot = hasSpringBoot(loader);
         return ConfigFactory.defaultOverrides()
                 .withFallback(ConfigFactory.defaultApplication(hasSpringBoot ? withoutSpringsFile(loader) : loader));
+    }
+
+    /**
+     * Refuses settings of the cluster that stand only in Spring's file, for a node that Spring does not configure. With
+     * its state directory ignored, for example, the node would start empty.
+     */
+    static void refuseIgnoredSettings(final Config used) {
+        final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        if (!hasSpringBoot(loader)) {
+            return;
+        }
+        final List<String> ignored = ConfigFactory.parseResources(loader, SPRINGS_FILE).entrySet().stream()
+                .map(Map.Entry::getKey)
+                .filter(key -> key.startsWith("totemic.cluster.") && !used.hasPath(key))
+                .sorted()
+                .toList();
+        if (!ignored.isEmpty()) {
+            throw new IllegalStateException(SPRINGS_FILE + " sets " + String.join(", ", ignored)
+                    + ", but a node that is built by hand does not read Spring's files: give these settings to the"
+                    + " builder, or move them to application.conf");
+        }
+    }
+
+    private static boolean hasSpringBoot(final ClassLoader loader) {
+        return loader != null && loader.getResource(SPRING_BOOT) != null;
     }
 
     private static ClassLoader withoutSpringsFile(final ClassLoader loader) {

@@ -216,6 +216,7 @@ public final class NodeBuilder {
         // A test may run unencrypted on top of the application's own configuration, with its key.
         if (!isForTests) {
             refuseUnusedKey(config);
+            ApplicationConfig.refuseIgnoredSettings(config);
         }
         return config;
     }
