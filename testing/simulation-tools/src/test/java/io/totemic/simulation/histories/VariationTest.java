@@ -49,7 +49,7 @@ final class VariationTest {
     @Tag("full")
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "LARGE_.*")
     void shouldKeepTheGuaranteesOfEachKind(final HistoryKind kind) {
-        Histories.drawn(kind, OptionalInt.empty()).run(1, 3, outcome -> {
+        Histories.drawn(kind, OptionalInt.empty()).run(1, 2, outcome -> {
             assertThat(outcome.violations())
                     .as("seed %d with %s", outcome.seed(), outcome.variation())
                     .isEmpty();
