@@ -48,7 +48,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     // Only for look-ups, since its order differs between runs.
     private final IdentityHashMap<ActorSystem, Owner> bySystem = new IdentityHashMap<>();
     private final Map<SimulatedNode, List<Runnable>> held = new LinkedHashMap<>();
-    private final Map<SimulatedNode, Replicas> replicas = new IdentityHashMap<>();
+    private final IdentityHashMap<SimulatedNode, Replicas> replicas = new IdentityHashMap<>();
     private final Map<Runnable, SimulatedNode> blocked = new LinkedHashMap<>();
     private NodeSet withBlockedReplicas = NodeSet.EMPTY;
 
