@@ -57,6 +57,7 @@ public final class NodeBuilder {
     private Config further = ConfigFactory.empty();
     private String self;
     private boolean isForTests;
+    private boolean hasSpringsSettings;
     private Function<Totemic, CompletionStage<Done>> starter = Totemic::start;
 
     NodeBuilder(final String clusterName) {
@@ -124,6 +125,13 @@ public final class NodeBuilder {
     public NodeBuilder startedBy(final Function<Totemic, CompletionStage<Done>> other) {
         starter = other;
         isForTests = true;
+        return this;
+    }
+
+    /** Says that Spring has read its own files, and that all their settings in force were given to this builder. */
+    @InternalApi
+    public NodeBuilder configuredBySpring() {
+        hasSpringsSettings = true;
         return this;
     }
 
@@ -216,6 +224,8 @@ public final class NodeBuilder {
         // A test may run unencrypted on top of the application's own configuration, with its key.
         if (!isForTests) {
             refuseUnusedKey(config);
+        }
+        if (!isForTests && !hasSpringsSettings) {
             ApplicationConfig.refuseIgnoredSettings(config);
         }
         return config;

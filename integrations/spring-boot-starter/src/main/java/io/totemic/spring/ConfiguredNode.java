@@ -46,7 +46,9 @@ final class ConfiguredNode {
         final Config config = configOf(properties);
         final EmbeddedNode node = properties.alone()
                 ? EmbeddedNode.startAlone(config.withoutPath("totemic.cluster"))
-                : builderOf(properties, config, applicationName).start();
+                : builderOf(properties, config, applicationName)
+                        .configuredBySpring()
+                        .start();
         try {
             server.ifPresent(settings -> ManagementServer.serve(node.totemic(), settings));
             return node;
