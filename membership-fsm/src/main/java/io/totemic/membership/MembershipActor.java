@@ -385,7 +385,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         if (persisted.failure() != null) {
             // Members of an older build would wait for this node for ever.
             Invariants.check(
-                    fsm.judgesByProgress(),
+                    fsm.canBeLeftOut(),
                     "ring sequence %s cannot be stored: %s",
                     Long.toHexString(persisted.seq()),
                     persisted.failure().getMessage());

@@ -217,9 +217,14 @@ public final class MembershipFsm {
         formation.connectivity.unfit(nodes);
     }
 
-    /** Whether the members of the last ring can exclude a node that holds them up. */
-    public boolean judgesByProgress() {
-        return formation.judgesByProgress();
+    /** Whether the nodes that wait for this one can exclude it, as far as their builds are known. */
+    public boolean canBeLeftOut() {
+        final NodeSet others = formation.sets().candidates().minus(formation.self());
+        return (formation.installedMembers().isEmpty() || formation.judgesByProgress())
+                && formation
+                        .understanding
+                        .thatMayHave(Capability.BEACONS, others)
+                        .equals(others);
     }
 
     /** Whether the protocol has started, and this node has not left. */

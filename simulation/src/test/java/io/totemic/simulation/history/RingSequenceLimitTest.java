@@ -84,7 +84,7 @@ final class RingSequenceLimitTest {
         final List<Run> runs = Runs.of(3, END).seeds(SEEDS).of(schedule.build());
 
         for (final Run run : runs) {
-            assertThat(run.untilNotifiedOf(nodes(1, 2, 3), 3, at(2_000)))
+            assertThat(run.untilSeesMembersOn(nodes(1, 2, 3), 3, at(2_000)))
                     .as("seed %d", run.seed())
                     .isLessThan(Duration.ofSeconds(6));
         }

@@ -241,7 +241,12 @@ public final class HealthCheck {
             // A minority needs every node that answers at all.
             unfit.values().removeIf(Evidence::isTolerable);
         }
-        unfit.putAll(clear);
+        clear.forEach((node, symptom) -> {
+            // Only the ring that such a node disturbs can judge whether it can do without it.
+            if (symptom != Symptom.ENDS_RINGS) {
+                unfit.put(node, symptom);
+            }
+        });
         unfit.putAll(bans.inForce(nowNs));
         evidence.confessions().forEach((node, symptom) -> {
             if (symptom == Symptom.RING_NOT_STORED) {
@@ -287,7 +292,7 @@ public final class HealthCheck {
             // A sick member that does no harm to a serving ring may stay.
             culprits.values().removeIf(symptom -> symptom != Symptom.ENDS_RINGS);
         }
-        if (!ring.isMajority(ring.candidates().minus(NodeSet.copyOf(culprits.keySet())))) {
+        if (!ring.isMajority(ring.members().and(ring.candidates()).minus(NodeSet.copyOf(culprits.keySet())))) {
             // Rings that keep ending are better than a ring without a majority.
             culprits.values().removeIf(symptom -> symptom == Symptom.ENDS_RINGS);
         }

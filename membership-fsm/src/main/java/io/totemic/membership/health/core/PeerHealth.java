@@ -68,6 +68,10 @@ final class PeerHealth {
         }
         final Path path = paths.get(beacon.channel());
         final int lost = path.receivedNs == NEVER_NS ? 0 : beacon.number() - path.receivedNumber - 1;
+        if (lost < 0 && nowNs - path.receivedNs < timers.recentNs()) {
+            // A duplicate, or overtaken. If only lower numbers come for longer, the peer has been restarted.
+            return;
+        }
         for (int gap = Math.min(lost, Gaps.PER_RUN_MAX); gap > 0; gap--) {
             path.gaps++;
             inbound.onGap(nowNs);

@@ -122,6 +122,20 @@ class HealthCheckTest {
     }
 
     @Test
+    void shouldNotTakeAnOldBeaconForLoss() {
+        begin("-");
+        run(1000);
+        for (int replay = 0; replay < 20; replay++) {
+            final Beacon old = new Beacon(
+                    NodeId.of(5), Beacon.Channel.DATA, 1, 0, Beacon.Request.WITNESS, 100, 0, List.of(), List.of());
+            checks.values().forEach(check -> check.onBeacon(old, nowMs * MS));
+            run(100);
+        }
+
+        assertThat(verdicts).isEmpty();
+    }
+
+    @Test
     void shouldNotBlameANodeThatWasNeverAsked() {
         begin("3>1:ALL:lost");
         checks.forEach((node, check) -> check.onProgress());

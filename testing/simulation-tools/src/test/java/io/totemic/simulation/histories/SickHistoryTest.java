@@ -26,6 +26,12 @@ class SickHistoryTest {
         assertThat(violationsOf(167, 1)).isEmpty();
     }
 
+    /** A node was restarted on a full disk, and ended instead of staying out until the disk was repaired. */
+    @Test
+    void shouldOutlastAFullDiskBeforeTheFirstRing() {
+        assertThat(violationsOf(427368740238L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
