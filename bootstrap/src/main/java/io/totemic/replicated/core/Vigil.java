@@ -88,8 +88,9 @@ public final class Vigil {
 
             if (overdue.awaited().contains(self)) {
                 isAwaited = true;
-                // The verdict is about the awaited members only.
-                canBeSpared = overdue.canBeSpared();
+                // The verdict is about the awaited members only. A member that has just started may not know enough for
+                // it.
+                canBeSpared |= overdue.canBeSpared();
             }
         }
     }

@@ -32,6 +32,12 @@ class SickHistoryTest {
         assertThat(violationsOf(427368740238L, 1)).isEmpty();
     }
 
+    /** A restarted node said that a blocked replica was needed, which overruled the members that knew better. */
+    @Test
+    void shouldSpareABlockedReplicaWhileAnotherNodeRestarts() {
+        assertThat(violationsOf(319424580030L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
