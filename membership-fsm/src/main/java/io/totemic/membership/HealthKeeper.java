@@ -63,6 +63,7 @@ final class HealthKeeper {
 
     void onLease(final MembershipActor.LeaseNews news) {
         lease = news;
+        fsm.onSilenceInForce(news.silenceNs() > 0);
         check.onTimers(timers());
     }
 

@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** How a node that still runs holds up the others. Later builds may add constants. */
 public enum Symptom {
-    /** Nothing arrives from the node. */
+    /** The node answers on no stream. */
     SILENT("does not answer", "check that it runs and can be reached"),
 
     /** The node's answers take too long. */
@@ -23,7 +23,7 @@ public enum Symptom {
     /** Other frames get through, but tokens do not. */
     TOKENS_LOST("does not exchange tokens with other nodes", "check its links and firewall"),
 
-    /** The node is heard, but JOINs and other control frames do not get through in both directions. */
+    /** Other frames get through, but JOINs and other control frames do not. */
     CONTROL_LOST("does not exchange control frames with other nodes", "check its links and firewall"),
 
     /** The node calls a ring, but does not agree to join it. */

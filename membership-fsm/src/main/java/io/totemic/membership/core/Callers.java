@@ -48,14 +48,14 @@ final class Callers {
     }
 
     /**
-     * Whether the JOIN invites this ring, a minority, into a majority. Its sender would wait for a node that ignored
-     * it.
+     * Whether the JOIN invites this node, which is alone, into a majority. Its sender would wait for a node that
+     * ignored it.
      */
     private boolean isCallOfMajority(final Join join, final long nowNs) {
         final NodeSet invited = join.procList().minus(join.failedList());
-        return fsm.judgesByProgress()
-                && !fsm.isMajorityRing()
-                && fsm.installedMembers().plus(fsm.self()).isSubsetOf(invited)
+        return fsm.settlesAtOnce()
+                && fsm.installedMembers().size() <= 1
+                && invited.contains(fsm.self())
                 && fsm.isMajority(invited)
                 && !connectivity.isWaiting(join.sender(), nowNs);
     }

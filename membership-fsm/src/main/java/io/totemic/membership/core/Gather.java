@@ -122,7 +122,7 @@ final class Gather extends MembershipState {
     /** The candidates from outside that have not agreed, if all members have, or a majority. */
     NodeSet unreadyStrangers() {
         final NodeSet members = fsm.sets().candidates().and(fsm.installedMembers());
-        return members.isSubsetOf(consensus) || fsm.isMajority(consensus.and(members))
+        return fsm.settlesAtOnce() && (members.isSubsetOf(consensus) || fsm.isMajority(consensus.and(members)))
                 ? fsm.sets().candidates().minus(consensus).minus(fsm.installedMembers())
                 : NodeSet.EMPTY;
     }

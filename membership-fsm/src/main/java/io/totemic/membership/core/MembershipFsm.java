@@ -62,8 +62,9 @@ import java.util.function.LongUnaryOperator;
  * report this to the others. Its JOIN is processed when GATHER is entered, which may lead to COMMIT at once. In GATHER,
  * a commit token is deferred until all its members have been heard.
  *
- * <p>A ring with a majority drops the JOIN of an outsider that excludes one of its members. Nodes that the health check
- * finds unfit count as quarantined, and are excluded at once if another node names them as candidates.
+ * <p>With {@code totemic.silence}, a ring with a majority drops the JOIN of an outsider that excludes one of its
+ * members. Nodes that the health check finds unfit count as quarantined, and are excluded at once if another node names
+ * them as candidates.
  *
  * <p>This class filters the inputs; the states and {@link RingFormation} act on them. Not thread-safe; called only by
  * the membership actor. Source: paper section 5.
@@ -210,6 +211,11 @@ public final class MembershipFsm {
     /** From now on, calls of these nodes are ignored because of their pulses. */
     public void onKeptOut(final NodeSet nodes) {
         formation.connectivity.keepOut(nodes);
+    }
+
+    /** Whether {@code totemic.silence} is in force. */
+    public void onSilenceInForce(final boolean isInForce) {
+        formation.onSilenceInForce(isInForce);
     }
 
     /** From now on, these nodes are admitted to no ring, because they would hold it up. */

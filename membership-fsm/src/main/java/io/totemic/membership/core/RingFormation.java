@@ -50,6 +50,7 @@ final class RingFormation {
 
     private boolean hasFailedToReceive;
     private boolean hasLeft;
+    private boolean hasSilence;
 
     RingFormation(final MembershipSettings settings, final LongUnaryOperator random) {
         this.settings = settings;
@@ -224,9 +225,21 @@ final class RingFormation {
         return ofRing.has(Capability.BEACONS) && ofRing.has(Capability.PULSES);
     }
 
-    /** Whether the last installed ring has most nodes of the nodelist. Such a ring decides whom it admits. */
+    /**
+     * Whether disagreements with other rings are settled at once instead of by the consensus timeout. That can cost a
+     * small ring a member while links are missing, so only {@code totemic.silence} asks for it.
+     */
+    boolean settlesAtOnce() {
+        return hasSilence && judgesByProgress();
+    }
+
+    void onSilenceInForce(final boolean isInForce) {
+        hasSilence = isInForce;
+    }
+
+    /** Whether the last installed ring has most nodes of the nodelist, and decides by itself whom it admits. */
     boolean isMajorityRing() {
-        return judgesByProgress() && isMajority(installedMembers);
+        return settlesAtOnce() && isMajority(installedMembers);
     }
 
     boolean isMajority(final NodeSet nodes) {
@@ -244,7 +257,7 @@ final class RingFormation {
 
     void merge(final Join join) {
         sets = sets.merge(join, self(), installedMembers);
-        if (judgesByProgress()
+        if (settlesAtOnce()
                 && !installedMembers.contains(join.sender())
                 && !sets.failedList().contains(join.sender())) {
             settleDisagreement(join);

@@ -288,6 +288,10 @@ public final class HealthCheck {
         if (mayAsk()) {
             culprits.putAll(amongCandidates(clear, nowNs));
         }
+        // Others may miss a node because they lack a link to it. That alone is no reason to give up a member.
+        culprits.entrySet()
+                .removeIf(each -> each.getValue() == Symptom.SILENT
+                        && (state != State.EXAMINING || !evidence.own().containsKey(each.getKey())));
         if (state != State.EXAMINING && ring.isMajority(ring.members()) && !evidence.isHealthyNodeOutside()) {
             // A sick member that does no harm to a serving ring may stay.
             culprits.values().removeIf(symptom -> symptom != Symptom.ENDS_RINGS);

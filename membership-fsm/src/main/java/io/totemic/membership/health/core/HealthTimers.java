@@ -8,10 +8,10 @@ package io.totemic.membership.health.core;
  * The deadlines by which members are judged, in ns.
  *
  * @param deadlineNs how long a node that is known to run may hold up the ring
- * @param patienceNs the same for a node that answers in time on no stream, and may only be paused
+ * @param patienceNs the same for a node that answers in time on no stream or waits for its disk, and may only be paused
  * @param lastResortNs how long the ring may stand still before a node acts without a majority
  */
-public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs) {
+public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs, boolean hasSilence) {
 
     private static final long INTERVAL_MAX_NS = 200_000_000L;
 
@@ -21,7 +21,7 @@ public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs) 
     public static HealthTimers of(final long tokenNs, final long consensusNs, final long silenceNs) {
         final long deadlineNs = silenceNs > 0 ? silenceNs : tokenNs;
         final long patienceNs = silenceNs > 0 ? silenceNs : tokenNs + consensusNs;
-        return new HealthTimers(deadlineNs, patienceNs, tokenNs + consensusNs + deadlineNs);
+        return new HealthTimers(deadlineNs, patienceNs, tokenNs + consensusNs + deadlineNs, silenceNs > 0);
     }
 
     /** The longest round trip that counts as timely. A ring that stands still for this long is examined. */

@@ -48,7 +48,7 @@ final class OwnHealth {
     }
 
     Optional<Symptom> symptom(final HealthTimers timers, final long nowNs) {
-        if (diskSinceNs <= nowNs - timers.deadlineNs()) {
+        if (diskSinceNs <= nowNs - timers.patienceNs()) {
             return Optional.of(Symptom.RING_NOT_STORED);
         }
         if (ringsEnded >= RINGS_ENDED_MAX && nowNs - ringEndedNs < DEADLINES_BETWEEN_RINGS * timers.deadlineNs()) {
@@ -59,6 +59,6 @@ final class OwnHealth {
 
     /** When the disk misses its deadline; {@code Deadlines.NONE} if no write is awaited. */
     long diskDeadlineNs(final HealthTimers timers) {
-        return diskSinceNs == Deadlines.NONE ? Deadlines.NONE : diskSinceNs + timers.deadlineNs();
+        return diskSinceNs == Deadlines.NONE ? Deadlines.NONE : diskSinceNs + timers.patienceNs();
     }
 }

@@ -126,7 +126,8 @@ final class PeerHealth {
             if (nowNs - latest(path -> path.answeredNs) < timers.recentNs()) {
                 return Optional.of(Symptom.LATE);
             }
-            return Optional.of(isHeard(timers.recentNs(), nowNs) ? Symptom.CONTROL_LOST : Symptom.SILENT);
+            // Without silence, the consensus timeout and quarantine deal with a node that answers on no stream.
+            return timers.hasSilence() ? Optional.of(Symptom.SILENT) : Optional.empty();
         }
         for (final Map.Entry<Beacon.Channel, Path> each : paths.entrySet()) {
             final Path path = each.getValue();

@@ -54,7 +54,7 @@ class HealthCheckTest {
             no data arrives             | 1234>5:DATA:lost              | 5 DATA_LOST
             no data leaves              | 2>1345:DATA:lost              | 2 DATA_LOST
             no token leaves             | 2>1345:TOKEN:lost             | 2 TOKENS_LOST
-            a node hears nothing        | 1234>5:ALL:lost               | 5 CONTROL_LOST
+            a node hears nothing        | 1234>5:ALL:lost               | 5 SILENT
             a node is down              | 5>1234:ALL:lost               | 5 SILENT
             a round trip of 320 ms      | 5>1234:ALL:320                | 5 LATE
             a round trip of 280 ms      | 5>1234:ALL:280                | -

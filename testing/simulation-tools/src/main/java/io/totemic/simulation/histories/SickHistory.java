@@ -203,7 +203,9 @@ final class SickHistory implements History {
                 mistakes.add("Names: node " + witness + " calls the healthy nodes " + named.and(healthy) + " sick");
             }
             sick.forEach((node, sickness) -> {
-                if (sickness.stopsTheRing() && !named.contains(node)) {
+                // The fault of a second node may replace that of the path between the two, which then carries the
+                // frames.
+                if (sick.size() == 1 && sickness.stopsTheRing() && !named.contains(node)) {
                     mistakes.add("Names: node " + witness + " does not call node " + node + " sick");
                 }
             });
