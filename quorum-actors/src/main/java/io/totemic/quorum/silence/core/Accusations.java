@@ -80,7 +80,10 @@ record Accusations(NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<N
         final List<NodeSet> links = new ArrayList<>();
         reports.forEach((one, suspects) -> {
             for (final NodeId other : list.apply(suspects)) {
-                if (list.apply(reports.getOrDefault(other, Pulse.Suspects.NONE)).contains(one)) {
+                final Pulse.Suspects ofOther = reports.getOrDefault(other, Pulse.Suspects.NONE);
+                // A member that misses this node too has more wrong with it than one link.
+                if (list.apply(ofOther).contains(one)
+                        && !suspects.late().plus(ofOther.late()).contains(self)) {
                     links.add(NodeSet.of(one, other));
                 }
             }

@@ -38,6 +38,12 @@ class SickHistoryTest {
         assertThat(violationsOf(319424580030L, 1)).isEmpty();
     }
 
+    /** A late node missed all others, and a healthy one was excluded as the higher end of a broken link. */
+    @Test
+    void shouldNotBlameTheHealthyEndOfALateNodesLink() {
+        assertThat(violationsOf(354937926397L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
