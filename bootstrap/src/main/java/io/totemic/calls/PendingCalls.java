@@ -26,6 +26,10 @@ import scala.concurrent.duration.FiniteDuration;
  * the service. A call counts against the limits until its callbacks begin, which bounds the mailbox of the service and
  * the queue of callbacks too.
  *
+ * <p>A blocking call is one whose thread waits for the answer. It depends on no thread for callbacks: the service
+ * completes its reply itself, and callbacks that have not begun take none of its room. While there is no room, it waits
+ * in line and holds no monitor.
+ *
  * <p>Safe from any thread.
  */
 @InternalApi
@@ -39,6 +43,10 @@ public final class PendingCalls {
     /** What a call beyond these limits is told. */
     public static final String TOO_MANY = "too many calls are pending on this node, at most " + CALLS_MAX + " calls or "
             + BYTES_MAX + " bytes: wait for earlier ones";
+
+    /** What a blocking call is told that has waited for room in vain. */
+    public static final String NO_ROOM = "too many calls were pending on this node until the timeout, at most "
+            + CALLS_MAX + " calls or " + BYTES_MAX + " bytes: use fewer threads or a longer timeout";
 
     /** Why a call ends without an answer of the service. */
     public enum Cause {
@@ -63,7 +71,11 @@ public final class PendingCalls {
         private final long bytes;
         private final Fallback<T> fallback;
 
-        private Call(final Reply<T> reply, final long bytes, final Fallback<T> fallback) {
+        /** Completes when a blocking call has left the line; null for other calls. */
+        private final CompletableFuture<Boolean> isAdmitted;
+
+        private Call(final Reply<T> reply, final long bytes, final Fallback<T> fallback, final boolean isBlocking) {
+            isAdmitted = isBlocking ? new CompletableFuture<>() : null;
             this.reply = reply;
             this.bytes = bytes;
             this.fallback = fallback;
@@ -74,7 +86,15 @@ public final class PendingCalls {
             return reply;
         }
 
-        /** Completes the reply with what {@code answer} returns or throws, on a thread for callbacks. */
+        /** Whether a thread waits for the reply, which then has no callbacks of the application. */
+        public boolean isBlocking() {
+            return isAdmitted != null;
+        }
+
+        /**
+         * Completes the reply with what {@code answer} returns or throws. That runs on a thread for callbacks, or for
+         * a blocking call at once.
+         */
         public void answer(final Supplier<T> answer) {
             answer(answer, () -> {});
         }
@@ -85,12 +105,13 @@ public final class PendingCalls {
                 ifUnwanted.run();
                 return;
             }
-            answers.execute(() -> {
+            (isBlocking() ? DIRECTLY : answers).execute(() -> {
                 discount(bytes);
                 if (!complete(answer)) {
                     ifUnwanted.run();
                 }
             });
+            admitFromLine();
         }
 
         private boolean complete(final Supplier<T> answer) {
@@ -108,13 +129,20 @@ public final class PendingCalls {
         }
     }
 
+    private static final Executor DIRECTLY = Runnable::run;
+
     private final Set<Call<?>> unanswered = new LinkedHashSet<>();
+
+    /** The blocking calls that wait for room, oldest first. Each has a thread, which bounds their number. */
+    private final Set<Call<?>> line = new LinkedHashSet<>();
+
     private final CompletableFuture<Done> stopped = new CompletableFuture<>();
-    private volatile Executor callbacks = Runnable::run;
-    private volatile Executor answers = Runnable::run;
+    private volatile Executor callbacks = DIRECTLY;
+    private volatile Executor answers = DIRECTLY;
     private volatile String refusal;
     private int count;
     private long pendingBytes;
+    private long unansweredBytes;
 
     /**
      * Sends the first message to the actor of the service, which calls {@link #callBackOn} then, and {@link #stop} at
@@ -159,28 +187,111 @@ public final class PendingCalls {
     /** The same, with this reply. */
     public <T> Reply<T> call(
             final Reply<T> reply, final long bytes, final Fallback<T> fallback, final Consumer<Call<T>> send) {
-        final Call<T> call = new Call<>(reply, bytes, fallback);
-        if (admit(call)) {
+        final Call<T> call = new Call<>(reply, bytes, fallback, false);
+        return sendIf(admit(call), call, send);
+    }
+
+    /**
+     * Like {@link #call}, for a thread that goes on to wait for the reply. Waits for room until the deadline, after
+     * those that came earlier, and then runs {@code send}. Attach no code of the application to the reply.
+     *
+     * @throws InterruptedException if the thread is interrupted while it waits for room; nothing was sent then
+     */
+    public <T> Reply<T> callBlocking(
+            final long bytes, final Deadline deadline, final Fallback<T> fallback, final Consumer<Call<T>> send)
+            throws InterruptedException {
+        final Call<T> call = new Call<>(new Reply<>(), bytes, fallback, true);
+        if (!admitOrQueue(call)) {
+            try {
+                deadline.await(call.isAdmitted);
+            } catch (final InterruptedException e) {
+                if (leaveLine(call)) {
+                    // Gives the room back that it has just received.
+                    call.answer(() -> null);
+                }
+                throw e;
+            }
+            return sendIf(leaveLine(call), call, send);
+        }
+        return sendIf(true, call, send);
+    }
+
+    /** The same, but an interrupt does not end the wait, and the thread keeps its place in line. */
+    public <T> Reply<T> callBlockingUninterruptibly(
+            final long bytes, final Deadline deadline, final Fallback<T> fallback, final Consumer<Call<T>> send) {
+        final Call<T> call = new Call<>(new Reply<>(), bytes, fallback, true);
+        if (!admitOrQueue(call)) {
+            deadline.awaitUninterruptibly(call.isAdmitted);
+            return sendIf(leaveLine(call), call, send);
+        }
+        return sendIf(true, call, send);
+    }
+
+    private <T> Reply<T> sendIf(final boolean isAdmitted, final Call<T> call, final Consumer<Call<T>> send) {
+        if (isAdmitted) {
             send.accept(call);
         } else if (refusal != null) {
-            call.complete(() -> fallback.of(Cause.ENDED, refusal));
+            call.complete(() -> call.fallback.of(Cause.ENDED, refusal));
         } else {
-            call.complete(() -> fallback.of(Cause.FULL, TOO_MANY));
+            call.complete(() -> call.fallback.of(Cause.FULL, call.isBlocking() ? NO_ROOM : TOO_MANY));
         }
         return call.reply;
     }
 
     private synchronized boolean admit(final Call<?> call) {
-        if (refusal != null || count >= CALLS_MAX || pendingBytes >= BYTES_MAX) {
+        final boolean hasRoom =
+                call.isBlocking() ? hasRoomForBlocking() : count < CALLS_MAX && pendingBytes < BYTES_MAX;
+        if (refusal != null || !hasRoom || !line.isEmpty()) {
             return false;
         }
+        count(call);
+        return true;
+    }
+
+    private boolean hasRoomForBlocking() {
+        return unanswered.size() < CALLS_MAX && unansweredBytes < BYTES_MAX;
+    }
+
+    private void count(final Call<?> call) {
         count++;
         pendingBytes += call.bytes;
-        return unanswered.add(call);
+        unansweredBytes += call.bytes;
+        unanswered.add(call);
+    }
+
+    private synchronized boolean admitOrQueue(final Call<?> call) {
+        if (admit(call)) {
+            return true;
+        }
+        if (refusal == null) {
+            line.add(call);
+        } else {
+            call.isAdmitted.complete(false);
+        }
+        return false;
+    }
+
+    /** Returns whether the call has been admitted meanwhile. */
+    private synchronized boolean leaveLine(final Call<?> call) {
+        return !line.remove(call) && call.isAdmitted.join();
+    }
+
+    /** Room passes straight to those that wait, so that no later call takes it. */
+    private synchronized void admitFromLine() {
+        while (!line.isEmpty() && (refusal != null || hasRoomForBlocking())) {
+            final Call<?> first = line.iterator().next();
+            line.remove(first);
+            if (refusal == null) {
+                count(first);
+            }
+            first.isAdmitted.complete(refusal == null);
+        }
     }
 
     private synchronized boolean take(final Call<?> call) {
-        return unanswered.remove(call);
+        final boolean isFirst = unanswered.remove(call);
+        unansweredBytes -= isFirst ? call.bytes : 0;
+        return isFirst;
     }
 
     private synchronized void discount(final long bytes) {
@@ -192,6 +303,7 @@ public final class PendingCalls {
     public synchronized boolean refuse(final String explanation) {
         final boolean isFirst = refusal == null;
         refusal = isFirst ? explanation : refusal;
+        admitFromLine();
         return isFirst;
     }
 
