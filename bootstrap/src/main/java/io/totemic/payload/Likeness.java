@@ -64,6 +64,11 @@ public final class Likeness {
                 || type.getName().startsWith("scala.");
     }
 
+    /** The fields that make up the state of an object of this class. */
+    static List<Field> fieldsOf(final Class<?> type) {
+        return FIELDS.get(type);
+    }
+
     private static boolean isState(final Field field) {
         final Class<?> owner = field.getDeclaringClass();
         final JsonIgnoreProperties ignored = owner.getAnnotation(JsonIgnoreProperties.class);
@@ -120,6 +125,12 @@ public final class Likeness {
         if (!isSameClass) {
             return unless(!read.getClass().isAssignableFrom(type) && written.equals(read), written, read);
         }
+        if (Constants.contain(written)) {
+            return written.equals(read) || isWithinEqual
+                    ? null
+                    : nameOf(written) + " comes back as another instance, which is not equal to it (make it an enum or"
+                            + " a data object of Kotlin, or give it equals)";
+        }
         final boolean wasWithinEqual = isWithinEqual;
         isWithinEqual |= !type.isRecord() && written.equals(read);
         final String difference = compareFields(written, read);
@@ -138,7 +149,7 @@ public final class Likeness {
                     return "in " + field.getName() + ", " + difference;
                 }
             }
-            return null;
+            return Obstacles.lostDelegate(read).orElse(null);
         } catch (final IllegalAccessException e) {
             throw new IllegalStateException("the fields were made accessible", e);
         } finally {

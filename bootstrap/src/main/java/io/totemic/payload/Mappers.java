@@ -10,11 +10,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
@@ -30,28 +32,45 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The mappers of a codec. What they write is stored and compared, so it must never change. Source:
  * {@code docs/decisions/0060-values-and-keys.md}.
  *
- * @param plain as Pekko is configured; maps may have keys that it has written
+ * @param plain without additions; maps may have keys that it has written
  * @param values writes what that one loses, and reads what any of them has written
  * @param keys like {@code values}, with sets and maps in one order
  */
 @InternalApi
 public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys) {
-    /** Derives all from the plain one. */
-    public static Mappers of(final ObjectMapper plain) {
+    /** Derives all from the given one, which stays as it is. */
+    public static Mappers of(final ObjectMapper given) {
+        final ObjectMapper plain = withoutActorRefs(given);
         final ObjectMapper values = plain.copy()
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
                 .setDefaultTyping(SealedTypes.beside(plain))
                 .registerModule(new Faithful()
                         .addSerializer(ZonedDateTime.class, new WithZone())
                         .addKeySerializer(ZonedDateTime.class, new ZonedKey()));
-        final ObjectMapper keys = values.copy();
-        keys.registerModule(new SimpleModule("totemic-keys").setSerializerModifier(new SortedContainers(keys)));
-        return new Mappers(plain, values, keys);
+        return new Mappers(plain, values, NormalForms.addedTo(values));
+    }
+
+    /** A copy that refuses actor references, which are meaningless outside their actor system. */
+    static ObjectMapper withoutActorRefs(final ObjectMapper mapper) {
+        return mapper.copy()
+                .registerModule(new SimpleModule("totemic")
+                        .addSerializer(ActorRef.class, new Refused<>())
+                        .addSerializer(org.apache.pekko.actor.ActorRef.class, new Refused<>()));
+    }
+
+    private static final class Refused<A> extends JsonSerializer<A> {
+        @Override
+        public void serialize(final A value, final JsonGenerator generator, final SerializerProvider provider)
+                throws IOException {
+            throw InvalidDefinitionException.from(
+                    generator, "it contains an ActorRef, which is meaningless on another node", (JavaType) null);
+        }
     }
 
     private static final class Faithful extends SimpleModule {
@@ -62,6 +81,7 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
             super.setupModule(context);
             context.addBeanSerializerModifier(new StateOnly());
             context.addValueInstantiators(new BlankInstances());
+            context.addBeanDeserializerModifier(new Constants());
             context.appendAnnotationIntrospector(new ComponentsOnly());
         }
     }

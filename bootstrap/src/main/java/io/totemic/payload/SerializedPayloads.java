@@ -4,15 +4,10 @@
  */
 package io.totemic.payload;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.UnreadableMessageException;
@@ -20,24 +15,23 @@ import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
 import java.io.IOException;
-import java.io.NotSerializableException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.pekko.actor.typed.ActorRef;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.serialization.DisabledJavaSerializer;
-import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.JavaSerializer;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
+import org.apache.pekko.serialization.jackson.JacksonSerializer;
 import org.slf4j.Logger;
 
 /**
@@ -56,7 +50,7 @@ import org.slf4j.Logger;
 public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     private static final byte CBOR = 1;
-    private static final byte SERIALIZED = 2;
+    private static final byte SERIALIZED = Envelope.KIND;
     private static final byte[] EMPTY_OBJECT = {CBOR, (byte) 0xA0};
     private static final String BINDING = "jackson-cbor";
 
@@ -66,37 +60,29 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private static final Logger CPG = NodeLoggers.get("totemic.CPG");
 
     private final JavaType type;
-    private final Serialization serialization;
-    private final Mappers mappers;
-    private final ObjectReader reader;
+    private final BoundTypes bound;
+    private final JacksonForms forms;
     private final ObjectWriter writer;
+    private final Supplier<ObjectWriter> configuredKeys;
+    private final Supplier<ObjectWriter> formerKeys;
     private final byte[] actorPaths;
 
-    /** For a class without a serializer, Pekko would search its bindings and throw at each message. */
-    private final Map<Class<?>, Optional<Serializer>> serializers = new ConcurrentHashMap<>();
-
     public SerializedPayloads(final ActorSystem<?> system, final PayloadType<T> named) {
-        serialization = SerializationExtension.get(system);
-        mappers = Mappers.of(JacksonObjectMapperProvider.get(Adapter.toClassic(system))
-                .getOrCreate(BINDING, Optional.empty())
-                .copy()
-                .registerModule(new SimpleModule("totemic")
-                        .addSerializer(ActorRef.class, new Refused<>())
-                        .addSerializer(org.apache.pekko.actor.ActorRef.class, new Refused<>())));
+        bound = new BoundTypes(SerializationExtension.get(system));
+        final ObjectMapper configured =
+                JacksonObjectMapperProvider.get(Adapter.toClassic(system)).getOrCreate(BINDING, Optional.empty());
+        final Mappers mappers = Mappers.of(configured);
         type = mappers.values().constructType(named.type());
-        reader = mappers.values().readerFor(type);
         writer = mappers.values().writerFor(type);
+        configuredKeys = new Lazy<>(() -> mappers.keys().writerFor(type));
+        formerKeys = new Lazy<>(() -> mappers.plain().writerFor(type));
+        forms = new JacksonForms(
+                type,
+                mappers.values(),
+                new Lazy<>(() -> Mappers.of(FixedSettings.mapper(FixedSettings.Format.CBOR))
+                        .keys()),
+                new Lazy<>(() -> Mappers.of(FixedSettings.imposedOn(configured)).keys()));
         actorPaths = ("pekko://" + system.name() + "/").getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** An actor reference is meaningless outside its actor system. */
-    private static final class Refused<A> extends JsonSerializer<A> {
-        @Override
-        public void serialize(final A value, final JsonGenerator generator, final SerializerProvider provider)
-                throws IOException {
-            throw InvalidDefinitionException.from(
-                    generator, "it contains an ActorRef, which is meaningless on another node", (JavaType) null);
-        }
     }
 
     @Override
@@ -104,24 +90,96 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         return checked(message, write(writer, message));
     }
 
-    /** Like {@link #encode}, with equal bytes for equal keys. */
+    /**
+     * Like {@link #encode}, with bytes that depend only on the fields of the key. Stored bytes {@code k} for which
+     * {@code encodeKey(decode(k))} differs from {@code k} are another spelling of that key.
+     */
     public byte[] encodeKey(final T key) {
-        return checked(
-                key, write(key instanceof String ? writer : mappers.keys().writerFor(type), key));
+        final Optional<Envelope> primitive = Envelope.ofPrimitive(key);
+        if (primitive.isPresent()) {
+            return checked(key, primitive.get().toPayload());
+        }
+        for (final Function<T, byte[]> form : fixedFormsOf(key.getClass())) {
+            final Optional<byte[]> bytes = ifFaithful(form, key);
+            if (bytes.isPresent()) {
+                return bytes.get();
+            }
+        }
+        final byte[] bytes = checked(key, write(configuredKeys.get(), key));
+        if (bytes[0] == CBOR && !Arrays.equals(bytes, write(configuredKeys.get(), decode(bytes)))) {
+            throw new UnsendableMessageException(
+                    key.getClass().getName() + " cannot be a key, because a copy of it has other bytes. Make fields"
+                            + " that cache something transient, and let no annotation generate an id",
+                    null);
+        }
+        return bytes;
+    }
+
+    /** Empty for a class that only a serializer of its own can write. */
+    private List<Function<T, byte[]>> fixedFormsOf(final Class<?> keyClass) {
+        final Serializer serializer = bound.serializerOf(keyClass);
+        if (serializer instanceof JacksonSerializer jackson) {
+            return bound.formsOf(keyClass, jackson).keyWriters().stream()
+                    .<Function<T, byte[]>>map(by ->
+                            key -> new Envelope(jackson.identifier(), jackson.manifest(key), bytesOf(by.get(), key))
+                                    .toPayload())
+                    .toList();
+        }
+        // Java serialization is a setting, and Pekko's remoting binds Optional just by being on the class path.
+        final boolean isUnbound =
+                serializer == null || serializer instanceof JavaSerializer || Likeness.isOpaque(keyClass);
+        return !isUnbound
+                ? List.of()
+                : forms.keyWriters().stream()
+                        .<Function<T, byte[]>>map(by -> key -> encodeCbor(by.get(), key))
+                        .toList();
+    }
+
+    /** The key in this form, if it comes back whole and its copy has the same bytes. */
+    private Optional<byte[]> ifFaithful(final Function<T, byte[]> form, final T key) {
+        try {
+            final byte[] bytes = form.apply(key);
+            final T copy = decode(bytes);
+            return Arrays.equals(bytes, form.apply(copy))
+                            && Likeness.difference(key, copy).isEmpty()
+                            && (key.equals(copy) || isAlikeToApplication(key, copy))
+                    ? Optional.of(bytes)
+                    : Optional.empty();
+        } catch (final RuntimeException needsAnotherForm) {
+            return Optional.empty();
+        }
+    }
+
+    /** A module may write state that is not in ordinary fields: Guava keeps that of a multimap in transient ones. */
+    private boolean isAlikeToApplication(final T key, final T copy) {
+        final byte[] bytes;
+        try {
+            bytes = bytesOf(configuredKeys.get(), key);
+        } catch (final UnsendableMessageException nothingToCompare) {
+            return true;
+        }
+        return Arrays.equals(bytes, bytesOf(configuredKeys.get(), copy));
+    }
+
+    /**
+     * The bytes that a build with capability 11, but without fixed settings for keys, would look for in this
+     * application. Empty if they are the given ones, as with Pekko's default settings. While such a build is in the
+     * ring, it finds a new entry only under these.
+     */
+    public Optional<byte[]> configuredKey(final T key, final byte[] bytes) {
+        return otherKey(configuredKeys.get(), key, bytes);
     }
 
     /** The other bytes under which a map may have the key with these bytes, because the plain mapper has written it. */
     public Optional<byte[]> formerKey(final T key, final byte[] bytes) {
-        if (bytes[0] != CBOR) {
-            return Optional.empty();
-        }
+        // Of a sealed type, only what the type itself declares was written. If that is nothing, all keys were one.
+        return otherKey(formerKeys.get(), key, bytes)
+                .filter(former -> !(type.isAbstract() && Arrays.equals(former, EMPTY_OBJECT)));
+    }
+
+    private Optional<byte[]> otherKey(final ObjectWriter by, final T key, final byte[] bytes) {
         try {
-            final byte[] former = encodeCbor(mappers.plain().writerFor(type), key);
-            // Of a sealed type, only what the type itself declares was written. If that is nothing, all keys were one.
-            final boolean isAmbiguous = type.isAbstract() && Arrays.equals(former, EMPTY_OBJECT);
-            return isAmbiguous || Arrays.equals(former, bytes) || isCanonical(former)
-                    ? Optional.empty()
-                    : Optional.of(former);
+            return Optional.of(write(by, key)).filter(other -> !Arrays.equals(other, bytes) && !isCanonical(other));
         } catch (final UnsendableMessageException neverStored) {
             return Optional.empty();
         }
@@ -130,7 +188,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     /** Whether these are the bytes of some key, which is then another one. */
     private boolean isCanonical(final byte[] bytes) {
         try {
-            return Arrays.equals(bytes, write(mappers.keys().writerFor(type), decode(bytes)));
+            return Arrays.equals(bytes, encodeKey(decode(bytes)));
         } catch (final RuntimeException noKey) {
             return false;
         }
@@ -181,7 +239,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                     ? Optional.empty()
                     : Likeness.difference(message, read);
         } catch (final UnreadableMessageException e) {
-            difference = e.getMessage().lines().findFirst();
+            difference = Obstacles.in(message).or(() -> e.getMessage().lines().findFirst());
         }
         return difference.map(found -> message instanceof String
                 ? "the string has half of a surrogate pair, which cannot be sent"
@@ -202,49 +260,54 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     private byte[] write(final ObjectWriter by, final T message) {
-        final Serializer serializer = serializers
-                .computeIfAbsent(message.getClass(), same -> Optional.ofNullable(serializerOf(message)))
-                .orElse(null);
-        return serializer == null ? encodeCbor(by, message) : encodeBy(serializer, message);
-    }
-
-    /**
-     * The serializer that Pekko is configured to use. Null if there is none, or only Java serialization, which is not
-     * safe to read.
-     */
-    private Serializer serializerOf(final T message) {
+        final Serializer serializer = bound.serializerOf(message.getClass());
+        if (serializer == null) {
+            return encodeCbor(by, message);
+        }
         try {
-            final Serializer serializer = serialization.serializerFor(message.getClass());
-            return serializer instanceof DisabledJavaSerializer ? null : serializer;
-        } catch (final NotSerializableException unbound) {
-            return null;
+            return encodeBy(serializer, message);
+        } catch (final UnsendableMessageException e) {
+            // Pekko's remoting binds Optional, but can write it only if its content is bound too.
+            if (message instanceof Optional<?> || message instanceof scala.Option<?>) {
+                return encodeCbor(by, message);
+            }
+            throw e;
         }
     }
 
-    private byte[] encodeCbor(final ObjectWriter by, final T message) {
+    private static byte[] encodeCbor(final ObjectWriter by, final Object message) {
+        final byte[] cbor = bytesOf(by, message);
+        final byte[] payload = new byte[1 + cbor.length];
+        payload[0] = CBOR;
+        System.arraycopy(cbor, 0, payload, 1, cbor.length);
+        return payload;
+    }
+
+    private static byte[] bytesOf(final ObjectWriter by, final Object message) {
         try {
-            final byte[] cbor = by.writeValueAsBytes(message);
-            final byte[] payload = new byte[1 + cbor.length];
-            payload[0] = CBOR;
-            System.arraycopy(cbor, 0, payload, 1, cbor.length);
-            return payload;
+            return by.writeValueAsBytes(message);
         } catch (final JsonProcessingException e) {
-            throw new UnsendableMessageException(
-                    message.getClass().getName() + " cannot be sent: " + e.getOriginalMessage(), e);
+            throw unsendable(message, e.getOriginalMessage(), e);
         } catch (final IllegalArgumentException e) {
-            throw new UnsendableMessageException(
-                    message.getClass().getName() + " cannot be sent: " + e.getMessage(), e);
+            throw unsendable(message, e.getMessage(), e);
         }
+    }
+
+    private static UnsendableMessageException unsendable(
+            final Object message, final String why, final Exception cause) {
+        final boolean isReference = String.valueOf(why).contains("ActorRef");
+        return new UnsendableMessageException(
+                message.getClass().getName() + " cannot be sent: "
+                        + (isReference ? why : Obstacles.in(message).orElse(why)),
+                cause);
     }
 
     private byte[] encodeBy(final Serializer serializer, final T message) {
-        final byte[] manifest = Serializers.manifestFor(serializer, message).getBytes(StandardCharsets.UTF_8);
         final byte[] content;
         try {
             content = serializer.toBinary(message);
-        } catch (final RuntimeException e) {
-            throw new UnsendableMessageException(
-                    message.getClass().getName() + " cannot be sent: " + e.getMessage(), e);
+        } catch (final Exception e) { // Scala throws checked exceptions without declaring them
+            throw unsendable(message, e.getMessage(), e);
         }
         if (!(message instanceof String || message instanceof byte[]) && contains(content, actorPaths)) {
             throw new UnsendableMessageException(
@@ -252,13 +315,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                             + " cannot be sent: it contains an ActorRef, which is meaningless on another node",
                     null);
         }
-        return ByteBuffer.allocate(1 + Integer.BYTES + Short.BYTES + manifest.length + content.length)
-                .put(SERIALIZED)
-                .putInt(serializer.identifier())
-                .putShort((short) manifest.length)
-                .put(manifest)
-                .put(content)
-                .array();
+        return new Envelope(serializer.identifier(), Serializers.manifestFor(serializer, message), content).toPayload();
     }
 
     private static boolean contains(final byte[] bytes, final byte[] wanted) {
@@ -271,13 +328,14 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // Jackson reads the type; type arguments of a bound class are up to its serializer
     public T decode(final byte[] payload) {
         final ByteBuffer buffer = ByteBuffer.wrap(payload);
         try {
             final byte kind = buffer.get();
             return switch (kind) {
-                case CBOR -> reader.readValue(payload, 1, payload.length - 1);
-                case SERIALIZED -> decodeSerialized(buffer);
+                case CBOR -> (T) forms.read(payload, 1);
+                case SERIALIZED -> (T) open(Envelope.read(buffer));
                 default -> throw new UnreadableMessageException("it begins with " + kind + ", must be 1 or 2", null);
             };
         } catch (final IOException | BufferUnderflowException | IllegalArgumentException e) {
@@ -286,24 +344,12 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
     }
 
-    @SuppressWarnings("unchecked") // the class is checked; type arguments are up to the serializer
-    private T decodeSerialized(final ByteBuffer buffer) throws IOException {
-        final int serializer = buffer.getInt();
-        final byte[] manifest = new byte[Short.toUnsignedInt(buffer.getShort())];
-        buffer.get(manifest);
-        final byte[] content = new byte[buffer.remaining()];
-        buffer.get(content);
-        final Object message;
-        try {
-            message = serialization
-                    .deserialize(content, serializer, new String(manifest, StandardCharsets.UTF_8))
-                    .get();
-        } catch (final RuntimeException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    private Object open(final Envelope envelope) throws IOException {
+        final Object message = bound.read(envelope, type.getRawClass());
         if (!type.getRawClass().isInstance(message)) {
-            throw new IOException("it is a " + message.getClass().getName());
+            throw new IOException("it is "
+                    + (message == null ? "null" : "a " + message.getClass().getName()));
         }
-        return (T) message;
+        return message;
     }
 }

@@ -1,0 +1,64 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.payload;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The output of a serializer of Pekko, with what Pekko needs to read it. {@link SerializedPayloads} has the layout. */
+record Envelope(int serializer, String manifest, byte[] content) {
+    static final byte KIND = 2;
+
+    private static final int BYTE_ARRAYS = 4;
+    private static final int LONGS = 18;
+    private static final int INTEGERS = 19;
+    private static final int STRINGS = 20;
+    private static final int BOOLEANS = 35;
+
+    /** As Pekko's own serializers write these five types, also if the application has bound one to another. */
+    static Optional<Envelope> ofPrimitive(final Object key) {
+        if (key instanceof String text) {
+            return of(STRINGS, text.getBytes(StandardCharsets.UTF_8));
+        } else if (key instanceof Long number) {
+            return of(LONGS, littleEndian(Long.BYTES).putLong(number).array());
+        } else if (key instanceof Integer number) {
+            return of(INTEGERS, littleEndian(Integer.BYTES).putInt(number).array());
+        } else if (key instanceof Boolean flag) {
+            return of(BOOLEANS, new byte[] {(byte) (flag ? 1 : 0)});
+        }
+        return key instanceof byte[] bytes ? of(BYTE_ARRAYS, bytes) : Optional.empty();
+    }
+
+    private static Optional<Envelope> of(final int serializer, final byte[] content) {
+        return Optional.of(new Envelope(serializer, "", content));
+    }
+
+    private static ByteBuffer littleEndian(final int length) {
+        return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Reads what follows the kind. */
+    static Envelope read(final ByteBuffer buffer) {
+        final int serializer = buffer.getInt();
+        final byte[] manifest = new byte[Short.toUnsignedInt(buffer.getShort())];
+        buffer.get(manifest);
+        final byte[] content = new byte[buffer.remaining()];
+        buffer.get(content);
+        return new Envelope(serializer, new String(manifest, StandardCharsets.UTF_8), content);
+    }
+
+    byte[] toPayload() {
+        final byte[] name = manifest.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(1 + Integer.BYTES + Short.BYTES + name.length + content.length)
+                .put(KIND)
+                .putInt(serializer)
+                .putShort((short) name.length)
+                .put(name)
+                .put(content)
+                .array();
+    }
+}

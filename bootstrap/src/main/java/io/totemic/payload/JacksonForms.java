@@ -1,0 +1,110 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.payload;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * The forms in which Jackson may have written one type: by the mapper of the application, as a key, or under settings
+ * that the application had earlier. Bytes do not say which form they have, so they are read as each in turn.
+ */
+final class JacksonForms {
+    private final List<Supplier<ObjectWriter>> keyWriters;
+    private final ObjectReader exact;
+    private final List<Supplier<ObjectReader>> keyReaders;
+    private final Supplier<ObjectReader> wrapped;
+    private final Supplier<ObjectReader> tolerant;
+    /** Skips no property: it would make an empty object of anything that a deserializer of the application rejects. */
+    private final Supplier<ObjectReader> tolerantWithoutApplication;
+
+    /**
+     * @param configured reads and writes as the application is set up
+     * @param fixed writes keys, and has nothing of the application
+     * @param withModules writes keys that need a module of the application
+     */
+    JacksonForms(
+            final JavaType type,
+            final ObjectMapper configured,
+            final Supplier<ObjectMapper> fixed,
+            final Supplier<ObjectMapper> withModules) {
+        final ObjectMapper timed = OtherSettings.withMilliseconds(configured);
+        exact = timed.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        keyWriters = List.of(
+                new Lazy<>(() -> fixed.get().writerFor(type)),
+                new Lazy<>(() -> withModules.get().writerFor(type)));
+        keyReaders = List.of(
+                new Lazy<>(() -> fixed.get().readerFor(type)),
+                new Lazy<>(() -> withModules.get().readerFor(type)));
+        tolerant = new Lazy<>(() -> OtherSettings.withSpellings(timed).readerFor(type));
+        tolerantWithoutApplication =
+                new Lazy<>(() -> OtherSettings.withSpellings(OtherSettings.withMilliseconds(fixed.get()))
+                        .readerFor(type)
+                        .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                        .with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY));
+        wrapped = new Lazy<>(() -> tolerant.get().with(DeserializationFeature.UNWRAP_ROOT_VALUE));
+    }
+
+    /** The writers of keys that no setting changes. The first one that loses nothing is used. */
+    List<Supplier<ObjectWriter>> keyWriters() {
+        return keyWriters;
+    }
+
+    /** Reads the bytes from the offset on. If no form fits, the failure is that of the application's mapper. */
+    Object read(final byte[] bytes, final int offset) throws IOException {
+        try {
+            return exact.readValue(bytes, offset, bytes.length - offset);
+        } catch (final JsonProcessingException | IllegalArgumentException otherForm) {
+            return readOtherForm(Arrays.copyOfRange(bytes, offset, bytes.length));
+        }
+    }
+
+    /** Reads bytes that the application's mapper cannot read, or in which it would skip a property. */
+    private Object readOtherForm(final byte[] bytes) throws IOException {
+        for (int form = 0; form < keyWriters.size(); form++) {
+            final Object key = readOrNull(keyReaders.get(form), bytes);
+            if (key != null && isWrittenAs(keyWriters.get(form), key, bytes)) {
+                return key;
+            }
+        }
+        final Object unwrapped = readOrNull(wrapped, bytes);
+        if (unwrapped != null) {
+            return unwrapped;
+        }
+        try {
+            return tolerant.get().readValue(bytes);
+        } catch (final JsonProcessingException | IllegalArgumentException e) {
+            final Object read = readOrNull(tolerantWithoutApplication, bytes);
+            if (read == null) {
+                throw e;
+            }
+            return read;
+        }
+    }
+
+    private static Object readOrNull(final Supplier<ObjectReader> reader, final byte[] bytes) {
+        try {
+            return reader.get().readValue(bytes);
+        } catch (final IOException | RuntimeException otherForm) {
+            return null;
+        }
+    }
+
+    private static boolean isWrittenAs(final Supplier<ObjectWriter> writer, final Object key, final byte[] bytes) {
+        try {
+            return Arrays.equals(writer.get().writeValueAsBytes(key), bytes);
+        } catch (final IOException | RuntimeException otherForm) {
+            return false;
+        }
+    }
+}
