@@ -79,7 +79,7 @@ final class Commit extends MembershipState {
     @Override
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
         if (fsm.isFromMemberOf(token, join) || fsm.hasGoneOn(token, join)) {
-            fsm.mergeUnlessExcluded(join);
+            fsm.mergeUnlessExcluded(join, nowNs);
             fsm.enterGather(GatherReason.JOIN_IN_COMMIT, nowNs, out);
         }
     }

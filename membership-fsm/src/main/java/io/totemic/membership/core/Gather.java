@@ -48,7 +48,7 @@ final class Gather extends MembershipState {
             // from another ring is not adopted, so two such nodes with different failed lists would otherwise answer
             // each other's JOINs forever.
             final ProcessSets before = fsm.sets();
-            fsm.merge(join);
+            fsm.merge(join, nowNs);
             if (!fsm.sets().equals(before)) {
                 fsm.enterGather(GatherReason.MERGE_DURING_JOIN, nowNs, out);
                 // Differs from Corosync: if the sender's sets equal the merged ones, it counts as agreeing at once.

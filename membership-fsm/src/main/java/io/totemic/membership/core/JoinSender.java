@@ -18,6 +18,7 @@ final class JoinSender {
     private MembershipSettings settings;
     private Join last;
     private long pauseNs;
+    private long quietUntilNs = Long.MIN_VALUE;
 
     JoinSender(
             final MembershipSettings settings,
@@ -38,9 +39,18 @@ final class JoinSender {
         pauseNs = settings.joinNs();
     }
 
+    /** Sends no new JOIN until the other nodes have had time to send theirs twice. */
+    void holdBack(final long nowNs) {
+        if (nowNs >= quietUntilNs) {
+            quietUntilNs = nowNs + Math.min(2 * settings.joinNs(), settings.joinPauseMaxNs());
+        }
+    }
+
     /** Sends a JOIN, after a random delay if {@code send_join} is set. */
     void send(final Supplier<Join> join, final long nowNs, final Effects<MembershipEffect> out) {
-        if (settings.sendJoinNs() == 0) {
+        if (nowNs < quietUntilNs) {
+            deadlines.set(MembershipDeadline.SEND_JOIN, quietUntilNs);
+        } else if (settings.sendJoinNs() == 0) {
             sendNow(join.get(), nowNs, out);
         } else {
             deadlines.set(MembershipDeadline.SEND_JOIN, nowNs + random.applyAsLong(settings.sendJoinNs()));

@@ -43,7 +43,7 @@ final class Operational extends MembershipState {
         }
         final GatherReason reason =
                 fsm.sets().coverThoseOf(join) ? GatherReason.JOIN_IN_OPERATIONAL : GatherReason.MERGE_DURING_JOIN;
-        fsm.merge(join);
+        fsm.merge(join, nowNs);
         fsm.enterGather(reason, nowNs, out);
     }
 

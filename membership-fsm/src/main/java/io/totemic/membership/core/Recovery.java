@@ -56,7 +56,7 @@ final class Recovery extends MembershipState {
     @Override
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
         if (fsm.isFromMemberOf(forwarded, join)) {
-            fsm.mergeUnlessExcluded(join);
+            fsm.mergeUnlessExcluded(join, nowNs);
             fsm.enterGather(GatherReason.JOIN_IN_RECOVERY, nowNs, out);
         }
     }

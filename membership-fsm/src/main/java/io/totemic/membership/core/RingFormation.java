@@ -255,7 +255,12 @@ final class RingFormation {
         state.onJoin(join, nowNs, out);
     }
 
-    void merge(final Join join) {
+    void merge(final Join join, final long nowNs) {
+        if (join.failedList().contains(self()) && installedMembers.contains(join.sender()) && judgesByProgress()) {
+            // Differs from Corosync. This node now excludes its accuser, and a member that heard of that before it
+            // heard the accusation would give up the healthy one of the two.
+            joins.holdBack(nowNs);
+        }
         sets = sets.merge(join, self(), installedMembers);
         if (settlesAtOnce()
                 && !installedMembers.contains(join.sender())
@@ -282,9 +287,9 @@ final class RingFormation {
         }
     }
 
-    void mergeUnlessExcluded(final Join join) {
+    void mergeUnlessExcluded(final Join join, final long nowNs) {
         if (!sets.coverThoseOf(join) && !sets.failedList().contains(join.sender())) {
-            merge(join);
+            merge(join, nowNs);
         }
     }
 
@@ -383,7 +388,7 @@ final class RingFormation {
                 isBegin && !isLeftAlone ? connectivity.putOffSince(nowNs - settings.joinPauseMaxNs()) : List.of();
         if (isBegin) {
             connectivity.gatherBegins(nowNs);
-            putOff.forEach(this::mergeUnlessExcluded);
+            putOff.forEach(join -> mergeUnlessExcluded(join, nowNs));
         }
         state = new Gather(this);
         out.add(new MembershipEffect.Suspend());

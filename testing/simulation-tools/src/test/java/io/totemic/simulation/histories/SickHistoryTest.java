@@ -44,6 +44,12 @@ class SickHistoryTest {
         assertThat(violationsOf(354937926397L, 1)).isEmpty();
     }
 
+    /** An excluded node excluded its accuser in turn, and a third member heard of that first. */
+    @Test
+    void shouldNotBelieveTheAnswerOfAnExcludedNodeBeforeItsExclusion() {
+        assertThat(violationsOf(762871073656L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
