@@ -51,6 +51,8 @@ public final class SimulatedCluster {
     /** Interval in virtual time at which a condition is checked while the cluster runs until it holds. */
     private static final long LOOK_NS = 1_000_000L;
 
+    private static final long PROLONGATION_NOTICED_NS = 1_000_000_000L;
+
     /** Makes tests and the simulation draw different random numbers from one seed. */
     private static final long SALT = 0x2545_F491_4F6C_DD1DL;
 
@@ -305,15 +307,21 @@ public final class SimulatedCluster {
      * they have left. Waits at most as long as this may take after the last fault.
      */
     public SimulatedCluster awaitOneRing() {
+        // When a ban ends, it is prolonged if the node has stalled meanwhile, so the limit is taken again after it.
+        final long bannedUntilNs = run.trace().quarantinedUntilNs() + PROLONGATION_NOTICED_NS;
+        while (!isOneRing() && run.nowNs() < bannedUntilNs) {
+            proceed(run.nowNs() + LOOK_NS);
+        }
         return awaitOneRing(Duration.ofNanos(run.settleNs()));
+    }
+
+    private boolean isOneRing() {
+        return all.asList().stream().noneMatch(run::isRestarting) && isRingOf(up());
     }
 
     /** Runs the cluster until all nodes that are up form one ring. */
     public SimulatedCluster awaitOneRing(final Duration atMost) {
-        return runUntil(
-                "all nodes that are up are one ring",
-                () -> all.asList().stream().noneMatch(run::isRestarting) && isRingOf(up()),
-                atMost);
+        return runUntil("all nodes that are up are one ring", this::isOneRing, atMost);
     }
 
     /** Runs the cluster until these nodes, and no others, form one ring. */
