@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The files of one node, which outlive its incarnations: the ring id, the expected votes, and the lives and files of
@@ -47,12 +48,18 @@ final class SimulatedDisk {
     private int losses;
     private boolean isFaulty;
     private long writeNs;
+    private LongConsumer onSlowWrite = tookNs -> {};
 
     /** If {@code isFaulty}, one write in ten is slow. */
     SimulatedDisk(final SimulatedScheduling scheduling, final boolean isFaulty) {
         this.scheduling = scheduling;
         this.isFaulty = isFaulty;
         replicas = new SimulatedDirectory(scheduling, this::tookNs);
+    }
+
+    /** Sets what is told the duration of each write that is slow by chance, when the write begins. */
+    void onSlowWrite(final LongConsumer listener) {
+        onSlowWrite = listener;
     }
 
     /** The files of durable replicas. */
@@ -116,7 +123,11 @@ final class SimulatedDisk {
             return 0;
         }
         final boolean isSlow = isFaulty && scheduling.random().nextInt(SLOW_WRITES) == 0;
-        return MIN_WRITE_NS + scheduling.random().nextInt(isSlow ? SLOW_WRITE_NS : WRITE_NS);
+        final long tookNs = MIN_WRITE_NS + scheduling.random().nextInt(isSlow ? SLOW_WRITE_NS : WRITE_NS);
+        if (isSlow) {
+            onSlowWrite.accept(tookNs);
+        }
+        return tookNs;
     }
 
     /** The files as one incarnation has them open. When they are closed, pending writes are lost. */

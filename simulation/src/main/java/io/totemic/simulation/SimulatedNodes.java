@@ -106,6 +106,8 @@ final class SimulatedNodes {
                             hasFaultyDisks,
                             new SimulatedKeys(each.self().nodeId(), network)));
         }
+        places.forEach((node, place) -> place.disk.onSlowWrite(
+                tookNs -> trace.slowWrite(node, scheduling.nowNs(), scheduling.nowNs() + tookNs)));
     }
 
     /** Applies an action about nodes or the network; returns false if the action is about something else. */

@@ -180,7 +180,12 @@ public final class Simulation implements AutoCloseable {
         }
         if (scenario.network().isLossless() && fromNs + settleNs < scenario.durationNs()) {
             trace.standstill(new Trace.Standstill(
-                    linksFromNs, fromNs, fromNs + settleNs, scenario.durationNs(), network.heardBy()));
+                    linksFromNs,
+                    fromNs,
+                    fromNs + settleNs,
+                    scenario.durationNs(),
+                    network.heardBy(),
+                    Long.parseLong(scenario.totem().getOrDefault(Scenario.SILENCE, "0")) * 1_000_000));
         }
     }
 

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 /**
  * L6: while nothing changes except that nodes are started, a ring whose members all hear each other only grows,
  * whatever links are missing. A node that does not hear one of the members cannot make the others leave that member
- * behind.
+ * behind. With {@code totemic.silence} this holds for majorities whose disks are faster than that: a minority gives up
+ * a member that keeps it from joining the others, and every ring gives up one that waits for its disk.
  */
 public final class Cohesion implements Checker {
 
@@ -41,6 +42,8 @@ public final class Cohesion implements Checker {
         }
         final SortedMap<NodeId, List<RegularConfiguration>> ringsOf = new TreeMap<>();
         final Map<RingId, NodeSet> installedBy = new LinkedHashMap<>();
+        final Map<RingId, Long> installedNs = new LinkedHashMap<>();
+        final Map<RingId, Long> lastInstalledNs = new LinkedHashMap<>();
         for (final Trace.ProcessId process : trace.up()) {
             final List<RegularConfiguration> rings = new ArrayList<>();
             for (final Trace.RingEvent event : trace.ringEventsOf(process)) {
@@ -49,6 +52,8 @@ public final class Cohesion implements Checker {
                         && event.atNs() > standstill.linksFromNs()
                         && event.atNs() <= standstill.untilNs()) {
                     rings.add(regular);
+                    installedNs.merge(regular.ringId(), event.atNs(), Math::min);
+                    lastInstalledNs.merge(regular.ringId(), event.atNs(), Math::max);
                     installedBy.merge(regular.ringId(), NodeSet.of(process.node()), NodeSet::plus);
                 }
             }
@@ -60,6 +65,11 @@ public final class Cohesion implements Checker {
                 final RegularConfiguration next = each.getValue().get(i);
                 if (installedBy.get(ring.ringId()).equals(ring.members())
                         && standstill.isFullyConnected(ring.members())
+                        && !mayGiveUpMembers(
+                                trace,
+                                ring.members(),
+                                installedNs.get(ring.ringId()),
+                                lastInstalledNs.get(next.ringId()))
                         && !ring.members().isSubsetOf(next.members())) {
                     violations.accept(
                             each.getKey() + " moved from ring " + ring + ", whose members hear each other, to ring "
@@ -67,5 +77,13 @@ public final class Cohesion implements Checker {
                 }
             }
         }
+    }
+
+    private static boolean mayGiveUpMembers(
+            final Trace trace, final NodeSet members, final long fromNs, final long untilNs) {
+        final long silenceNs = trace.standstill().silenceNs();
+        return silenceNs > 0
+                && (2 * members.size() <= trace.configuredNodes()
+                        || trace.hasSlowWrite(members, silenceNs, fromNs, untilNs));
     }
 }

@@ -124,9 +124,25 @@ public final class Trace {
      * @param settledNs time by which the rings must have settled
      * @param untilNs end of this part
      * @param heardBy the nodes that each node hears
+     * @param silenceNs {@code totemic.silence}; 0 if it is off
      */
     public record Standstill(
-            long linksFromNs, long fromNs, long settledNs, long untilNs, SortedMap<NodeId, NodeSet> heardBy) {
+            long linksFromNs,
+            long fromNs,
+            long settledNs,
+            long untilNs,
+            SortedMap<NodeId, NodeSet> heardBy,
+            long silenceNs) {
+
+        /** Of nodes without {@code totemic.silence}. */
+        public Standstill(
+                final long linksFromNs,
+                final long fromNs,
+                final long settledNs,
+                final long untilNs,
+                final SortedMap<NodeId, NodeSet> heardBy) {
+            this(linksFromNs, fromNs, settledNs, untilNs, heardBy, 0);
+        }
 
         /** Whether all of {@code nodes} hear each other. */
         boolean isFullyConnected(final NodeSet nodes) {
@@ -138,6 +154,8 @@ public final class Trace {
             return true;
         }
     }
+
+    private record SlowWrite(NodeId node, long fromNs, long untilNs) {}
 
     /** More places of the sort queue are in use than ever before. */
     public record QueueGrown(int frames, int capacity, long atNs) implements RingEvent {}
@@ -166,6 +184,7 @@ public final class Trace {
     private int windowFrames;
     private long quarantinedUntilNs;
     private Standstill standstill;
+    private final List<SlowWrite> slowWrites = new ArrayList<>();
     private final Set<NodeId> leavingNodes = new TreeSet<>();
     private long onlyLeavesFromNs = Long.MAX_VALUE;
     private List<Passage> passages;
@@ -364,6 +383,20 @@ public final class Trace {
     /** The part of the run in which nothing changed; null if none was long enough. */
     public Standstill standstill() {
         return standstill;
+    }
+
+    /** Notes that a write to the disk of {@code node} takes this long. */
+    public void slowWrite(final NodeId node, final long fromNs, final long untilNs) {
+        slowWrites.add(new SlowWrite(node, fromNs, untilNs));
+    }
+
+    /** Whether one of {@code nodes} was busy with a write of at least {@code lengthNs} between the two times. */
+    boolean hasSlowWrite(final NodeSet nodes, final long lengthNs, final long fromNs, final long untilNs) {
+        return slowWrites.stream()
+                .anyMatch(write -> nodes.contains(write.node)
+                        && write.untilNs - write.fromNs >= lengthNs
+                        && write.fromNs <= untilNs
+                        && write.untilNs >= fromNs);
     }
 
     /** Notes that a node that came and went too often is quarantined until then. */

@@ -216,6 +216,10 @@ public record FaultProfile(
     public static final FaultProfile SILENCE =
             new FaultProfile("silence", DEFAULT.network, DEFAULT.meanFaultIntervalNs, DEFAULT.weights, true);
 
+    /** The faults of {@link #MISSING_LINKS}, on nodes that exclude each other for silence. */
+    public static final FaultProfile SILENT_LINKS =
+            new FaultProfile("silent-links", LinkConditions.CALM, 0, Map.of(), false, true);
+
     /** All profiles. */
     public static final List<FaultProfile> ALL = List.of(
             DEFAULT,
@@ -234,7 +238,8 @@ public record FaultProfile(
             UPGRADE,
             ERRORS,
             WILLS,
-            SILENCE);
+            SILENCE,
+            SILENT_LINKS);
 
     private FaultProfile(
             final String name,
@@ -280,7 +285,7 @@ public record FaultProfile(
 
     /** Whether its runs set {@code totemic.silence}. */
     boolean isAboutSilence() {
-        return name.equals(SILENCE.name);
+        return name.equals(SILENCE.name) || name.equals(SILENT_LINKS.name);
     }
 
     /** Whether its runs change keys. */

@@ -125,6 +125,19 @@ final class AsymmetricLinksTest {
         }
     }
 
+    @Test
+    @Tag("full")
+    void shouldComeToRestWithSilenceToo() {
+        try (Simulation simulation = new Simulation()) {
+            final SimulationOptions options = new SimulationOptions(5, 20_000_000_000L, FaultProfile.SILENT_LINKS);
+            for (int seed = 1; seed <= 20; seed++) {
+                assertThat(simulation.run(seed, options).violations())
+                        .as("seed %d", seed)
+                        .isEmpty();
+            }
+        }
+    }
+
     private static NodeSet lastRing(final Run run, final int node) {
         final List<Trace.RingInstalled> rings = run.ringsOf(node, Duration.ZERO, MINUTE_LATER);
         return rings.get(rings.size() - 1).members();

@@ -62,8 +62,35 @@ record Evidence(
      * way.
      */
     SortedMap<NodeId, Symptom> suspected() {
-        final SortedMap<NodeId, Symptom> end = endOfAllBrokenPaths();
-        return end.isEmpty() ? causeOfMissingData() : end;
+        SortedMap<NodeId, Symptom> found = strangersWithBrokenPaths();
+        if (found.isEmpty()) {
+            found = endOfAllBrokenPaths();
+        }
+        return found.isEmpty() ? causeOfMissingData() : found;
+    }
+
+    /**
+     * If the members are a majority and all reach each other, the candidates from outside that miss a member, or that a
+     * member misses. Otherwise a node that returns with a missing link could displace a member that is serving.
+     */
+    private SortedMap<NodeId, Symptom> strangersWithBrokenPaths() {
+        final NodeSet members = ring.members().and(ring.candidates()).and(witnesses());
+        final TreeMap<NodeId, Symptom> strangers = new TreeMap<>();
+        if (!ring.isMajority(members)
+                || members.asList().stream()
+                        .anyMatch(each -> !accusersOf(each).and(members).isEmpty())) {
+            return strangers;
+        }
+        for (final NodeId stranger : witnesses().and(ring.candidates()).minus(ring.members())) {
+            for (final NodeId member : members) {
+                final Symptom symptom = reports.get(member)
+                        .getOrDefault(stranger, reports.get(stranger).get(member));
+                if (symptom != null) {
+                    strangers.putIfAbsent(stranger, symptom);
+                }
+            }
+        }
+        return strangers;
     }
 
     /** If some pairs of candidates do not reach each other, the one node without which all do. Of two, the higher. */

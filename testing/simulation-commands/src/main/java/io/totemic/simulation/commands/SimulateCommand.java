@@ -70,7 +70,7 @@ final class SimulateCommand implements Callable<Integer> {
             names = "--faults",
             defaultValue = "default",
             description = "Fault profile: default, calm, loss, crashes, partitions, links, pauses, missing-links, "
-                    + "quorum, rekey, reload, rosters, proposals, upgrade, errors or wills.")
+                    + "quorum, rekey, reload, rosters, proposals, upgrade, errors, wills, silence or silent-links.")
     private String faults;
 
     @Option(names = "--jobs", defaultValue = "1", description = "Number of threads that share the seeds.")

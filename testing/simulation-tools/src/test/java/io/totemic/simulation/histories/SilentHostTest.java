@@ -248,6 +248,32 @@ final class SilentHostTest {
         cluster.expectMembers(nodes(1, 3), 1, 3).expectQuorate(1, 3);
     }
 
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 1,
+            totem = {"token: 700", "token_coefficient: 0", "totemic.silence: 600"})
+    void shouldAwaitANodeWhoseBanIsProlonged(final SimulatedCluster given) {
+        start(given);
+        stall(12);
+        cluster.expectMembers(nodes(1, 2), 1, 2);
+
+        cluster.awaitOneRing().expectMembers(nodes(1, 2, 3), 1, 2, 3);
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 2,
+            totem = {TOKEN, SILENCE})
+    void shouldKeepAMemberThatAReturningNodeDoesNotHear(final SimulatedCluster given) {
+        given.start().awaitOneRing().kill(1).awaitRing(A_WHILE, 2, 3);
+        given.cut(nodes(3), nodes(1));
+
+        given.start(1);
+        for (int ms = 0; ms < 10_000; ms += 50) {
+            given.runFor(Duration.ofMillis(50)).expectMembers(nodes(2, 3), 2, 3);
+        }
+    }
+
     /** Node 3 returns while the others form their ring, or finds the JOINs that have excluded it. */
     @SimulatedTest(
             nodes = 3,
