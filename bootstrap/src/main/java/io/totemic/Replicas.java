@@ -6,6 +6,7 @@ package io.totemic;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.NodeUsers;
+import io.totemic.calls.Openers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgMessage;
@@ -96,6 +97,9 @@ public final class Replicas {
         private final long number;
         private final ActorRef<Command> replica;
         private volatile Status status;
+        private volatile boolean needsFile;
+        private volatile boolean mayBeSecond;
+        private volatile boolean isClosing;
         private volatile CaughtUp caughtUp;
         private volatile List<SickNode> sick = List.of();
         private volatile List<SickNode> stalled = List.of();
@@ -134,6 +138,22 @@ public final class Replicas {
             return stalled.isEmpty() ? status : new Status(status.group(), false, "the replica does not respond");
         }
 
+        /** The replica needs the file of its group, which has one user at a time. */
+        public void onFileNeeded(final boolean wasUsedBefore) {
+            needsFile = true;
+            mayBeSecond = wasUsedBefore;
+        }
+
+        /** Whether an earlier replica on this node has that file, and is not about to give it up. */
+        public boolean isSecond() {
+            return mayBeSecond
+                    && registrations.values().stream()
+                            .anyMatch(other -> other.number < number
+                                    && other.needsFile
+                                    && !other.isClosing
+                                    && other.status.group().equals(status.group()));
+        }
+
         /** Notes how the replica has caught up. */
         public void onCaughtUp(final CaughtUp how) {
             caughtUp = how;
@@ -170,6 +190,7 @@ public final class Replicas {
     private final List<String> expected = new CopyOnWriteArrayList<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final NodeUsers users = new NodeUsers();
+    private final Openers openers = new Openers();
     private final AtomicLong numbers = new AtomicLong();
     private final RecordFiles files = new RecordFiles();
     private volatile LifeStore lives = LifeStore.NONE;
@@ -253,7 +274,9 @@ public final class Replicas {
         final Set<String> absent = new TreeSet<>(expected);
         absent.addAll(failures.keySet());
         final List<Status> all = new ArrayList<>();
-        registrations.values().forEach(registration -> all.add(registration.status()));
+        registrations.values().stream()
+                .filter(registration -> !registration.isSecond())
+                .forEach(registration -> all.add(registration.status()));
         all.forEach(status -> absent.remove(status.group()));
         absent.forEach(group ->
                 all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
@@ -403,6 +426,22 @@ public final class Replicas {
     @InternalApi
     public NodeUsers users() {
         return users;
+    }
+
+    /** What opens each durable state only once. */
+    @InternalApi
+    public Openers openers() {
+        return openers;
+    }
+
+    /** The replica that this actor has spawned will stop soon, so another one of its group may wait for its file. */
+    @InternalApi
+    public void onClosing(final ActorPath owner) {
+        // A replica registers a message adapter, which is its child.
+        registrations.values().stream()
+                .filter(registration ->
+                        registration.replica.path().parent().parent().equals(owner))
+                .forEach(registration -> registration.isClosing = true);
     }
 
     /** Registers a replica that has started. */

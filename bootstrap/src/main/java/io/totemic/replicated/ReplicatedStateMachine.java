@@ -154,6 +154,8 @@ public final class ReplicatedStateMachine {
     record FileRead<S, C, R>(RecordFiles.Turn turn, LogReplay.Loaded<S> loaded, Throwable failure)
             implements Command<S, C, R> {}
 
+    record FileDue<S, C, R>(RecordFiles.Turn turn) implements Command<S, C, R> {}
+
     record FileWritten<S, C, R>(StateLog.Written written, Throwable failure) implements Command<S, C, R> {}
 
     record SnapshotStep<S, C, R>(Snapshots<S> owner, Snapshots.Outcome<S> outcome) implements Command<S, C, R> {}

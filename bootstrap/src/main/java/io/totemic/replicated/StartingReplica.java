@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.calls.Openers;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.group.MemberEvent;
@@ -17,6 +18,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Destroy;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
+import io.totemic.replicated.ReplicatedStateMachine.FileDue;
 import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
@@ -56,6 +58,9 @@ import scala.concurrent.ExecutionContext;
 final class StartingReplica<S, C, R> {
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+    /** An actor stops some time after it was told to, so its successor may start first. */
+    private static final Duration PREDECESSOR_STOPS_WITHIN = Duration.ofSeconds(1);
+
     private static final String NOT_JOINED =
             "the replica has not joined its group yet, and too many commands are waiting for that";
 
@@ -98,6 +103,7 @@ final class StartingReplica<S, C, R> {
     private Watchdog watchdog;
     private LogReplay.Loaded<S> loaded;
     private String refusal;
+    private boolean isSecond;
 
     StartingReplica(
             final ActorContext<Command<S, C, R>> context,
@@ -139,7 +145,7 @@ final class StartingReplica<S, C, R> {
 
     private Behavior<Command<S, C, R>> behavior() {
         return Behaviors.receive((same, message) -> onMessage(message), (same, signal) -> {
-            if (signal instanceof PostStop || signal instanceof PreRestart) {
+            if (!isSecond && (signal instanceof PostStop || signal instanceof PreRestart)) {
                 resources.close();
             }
             return Behaviors.same();
@@ -148,6 +154,10 @@ final class StartingReplica<S, C, R> {
 
     private void load(final RecordFiles.Turn turn) {
         final ActorRef<Command<S, C, R>> self = context.getSelf();
+        resources.registration().onFileNeeded(!turn.isFirst());
+        if (resources.registration().isSecond()) {
+            context.scheduleOnce(PREDECESSOR_STOPS_WITHIN, self, new FileDue<>(turn));
+        }
         // A node that cannot start never gives it a disk.
         node.quorum().lease().exceptionally(failure -> {
             self.tell(new NotJoined<>(failure));
@@ -159,8 +169,7 @@ final class StartingReplica<S, C, R> {
                         false,
                         turn.isFirst()
                                 ? "it is reading its file"
-                                : "it reads its file when the previous replica on this node has ended"
-                                        + ": is it open twice?");
+                                : "it reads its file when the previous replica on this node has ended");
         context.pipeToSelf(
                 turn.submit(file -> new LogReplay<>(group, machine, settings)
                         .read(
@@ -202,7 +211,13 @@ final class StartingReplica<S, C, R> {
                     context, timers, joined, resources, watchdog, machine, settings, usage, loaded)));
         }
         if (message instanceof FileRead<S, C, R> read) {
-            return read.turn().equals(resources.turn()) ? onFileRead(read) : Behaviors.same();
+            return read.turn().equals(resources.turn()) && !isSecond ? onFileRead(read) : Behaviors.same();
+        }
+        if (message instanceof FileDue<S, C, R> due) {
+            return due.turn().equals(resources.turn())
+                            && resources.registration().isSecond()
+                    ? refuseAsSecond()
+                    : Behaviors.same();
         }
         if (message instanceof NotJoined<S, C, R> failed) {
             return refuse(
@@ -244,6 +259,14 @@ final class StartingReplica<S, C, R> {
         }
         REPLICA.error("{}: {}", group, read.failure().getMessage(), read.failure());
         return refuse(String.valueOf(read.failure().getMessage()));
+    }
+
+    /** The first replica serves the node, so this one does not count for readiness. */
+    private Behavior<Command<S, C, R>> refuseAsSecond() {
+        isSecond = true;
+        resources.close();
+        REPLICA.error("{}", Openers.openTwice(group));
+        return refuse(Openers.openTwice(group));
     }
 
     private View<S> emptyView() {
