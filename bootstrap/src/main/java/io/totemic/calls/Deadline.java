@@ -4,13 +4,13 @@
  */
 package io.totemic.calls;
 
+import io.totemic.annotation.InternalApi;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.pekko.annotation.InternalApi;
 
 /** The moment at which a thread stops waiting. All steps of a blocking call share one. */
 @InternalApi

@@ -5,95 +5,164 @@
 package io.totemic.map;
 
 import io.totemic.UnsendableMessageException;
-import io.totemic.map.core.Bytes;
-import io.totemic.payload.Likeness;
-import java.util.AbstractCollection;
+import io.totemic.map.Update.Decision;
+import io.totemic.map.core.Change;
+import io.totemic.map.core.MapResult;
+import io.totemic.map.core.Stored;
 import java.util.AbstractMap;
-import java.util.AbstractSet;
 import java.util.Collection;
-import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
-/** See {@link ReplicatedMap#asMap}. A change reads the entry, and writes on the condition that it is still the same. */
+/**
+ * See {@link ReplicatedMap#asMap}. A change that does not depend on the value is one command; the others are
+ * {@link Update}s.
+ */
 final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {
-    private final ReplicatedMap<K, V> map;
     private final MapCalls<K, V> calls;
 
-    BlockingMap(final ReplicatedMap<K, V> map, final MapCalls<K, V> calls) {
-        this.map = map;
+    BlockingMap(final MapCalls<K, V> calls) {
         this.calls = calls;
+    }
+
+    BlockingCall<K, V> call() {
+        return new BlockingCall<>(calls);
+    }
+
+    @Override
+    public int size() {
+        return call().read().size();
     }
 
     @Override
     public V get(final Object key) {
-        return find(key, map.read()).map(entry -> entry.value()).orElse(null);
+        final BlockingCall<K, V> call = call();
+        return find(call, key).map(call.codec()::value).orElse(null);
     }
 
     @Override
     public boolean containsKey(final Object key) {
-        return find(key, map.read()).isPresent();
+        return find(call(), key).isPresent();
+    }
+
+    boolean contains(final Object key, final Object value) {
+        final BlockingCall<K, V> call = call();
+        return find(call, key).filter(entry -> has(call, entry, value)).isPresent();
+    }
+
+    @Override
+    public boolean containsValue(final Object value) {
+        final BlockingCall<K, V> call = call();
+        final Sought<V> sought = Sought.one(call.codec().values(), value);
+        return call.readInOrder().state().entries().values().stream().anyMatch(entry -> sought.matches(entry.value()));
     }
 
     @Override
     public V put(final K key, final V value) {
-        while (true) {
-            final var before = await(map.putIfAbsent(key, value));
-            if (before.isEmpty()
-                    || await(map.replace(key, before.get().version(), value)).isPresent()) {
-                return before.map(entry -> entry.value()).orElse(null);
-            }
-        }
+        final BlockingCall<K, V> call = call();
+        return call.codec().formerValue(swap(call, encode(call, Write.put(key, value))));
+    }
+
+    /** Like {@link #put}, without the former value. */
+    void set(final K key, final V value) {
+        final BlockingCall<K, V> call = call();
+        call.write(encode(call, Write.put(key, value)));
     }
 
     @Override
     public V putIfAbsent(final K key, final V value) {
-        return await(map.putIfAbsent(key, value)).map(entry -> entry.value()).orElse(null);
-    }
-
-    @Override
-    public V remove(final Object key) {
-        return change(Write.remove(cast(key)), current -> true);
-    }
-
-    @Override
-    public boolean remove(final Object key, final Object value) {
-        return change(Write.remove(cast(key)), current -> isSame(value, current)) != null;
+        final BlockingCall<K, V> call = call();
+        return call.write(encode(call, Write.put(key, value).ifAbsent())) instanceof MapResult.Unmet unmet
+                ? call.codec().value(unmet.current())
+                : null;
     }
 
     @Override
     public V replace(final K key, final V value) {
-        return change(Write.put(key, value), current -> true);
+        final Write<K, V> write = Write.put(key, value).ifPresent();
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> swap(call, encode(call, encoded, write)))
+                .map(call.codec()::formerValue)
+                .orElse(null);
+    }
+
+    @Override
+    public V remove(final Object key) {
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> swap(call, encode(call, encoded, Write.remove(cast(key)))))
+                .map(call.codec()::formerValue)
+                .orElse(null);
+    }
+
+    /** Like {@link #remove(Object)}, but returns only whether there was an entry. */
+    boolean delete(final Object key) {
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> call.write(
+                        encode(call, encoded, Write.<K, V>remove(cast(key)).ifPresent())))
+                .filter(MapResult.Written.class::isInstance)
+                .isPresent();
+    }
+
+    @Override
+    public boolean remove(final Object key, final Object value) {
+        return replaceIfSame(key, value, null);
     }
 
     @Override
     public boolean replace(final K key, final V expected, final V value) {
-        return change(Write.put(key, value), current -> isSame(expected, current)) != null;
+        return replaceIfSame(key, expected, Objects.requireNonNull(value, "value"));
     }
 
-    // The inherited forms would compare with an object that the function may have changed, and try again for ever.
+    /** Removes the entry if {@code value} is null. */
+    private boolean replaceIfSame(final Object key, final Object expected, final V value) {
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> call.update(
+                        encoded,
+                        current -> current != null && has(call, current, expected)
+                                ? Decision.of(change(call, encoded, value), true)
+                                : Decision.of(null, false)))
+                .orElse(false);
+    }
 
     @Override
     public V compute(final K key, final BiFunction<? super K, ? super V, ? extends V> function) {
-        while (true) {
-            final var before = await(map.get(key));
-            final V value =
-                    function.apply(key, before.map(entry -> entry.value()).orElse(null));
-            final Write<K, V> write = value == null ? Write.remove(key) : Write.put(key, value);
-            if (isMade(before.map(entry -> write.ifVersion(entry.version())).orElseGet(write::ifAbsent))) {
-                return value;
-            }
-        }
+        Objects.requireNonNull(function, "function");
+        final BlockingCall<K, V> call = call();
+        final EncodedKey encoded = keyOf(call, key);
+        return call.update(encoded, current -> {
+            final V before = current == null ? null : call.codec().value(current);
+            return decision(call, encoded, current, function.apply(key, before));
+        });
+    }
+
+    @Override
+    public V computeIfAbsent(final K key, final Function<? super K, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        final BlockingCall<K, V> call = call();
+        final EncodedKey encoded = keyOf(call, key);
+        // Readers of an entry that exists do not wait for each other.
+        final Optional<Stored> present = encoded.in(call.read().state());
+        return present.isPresent()
+                ? call.codec().value(present.get())
+                : call.update(
+                        encoded,
+                        current -> current == null
+                                ? decision(call, encoded, null, function.apply(key))
+                                : Decision.of(null, call.codec().value(current)));
+    }
+
+    private Decision<V> decision(
+            final BlockingCall<K, V> call, final EncodedKey key, final Stored current, final V value) {
+        return Decision.of(current == null && value == null ? null : change(call, key, value), value);
     }
 
     @Override
@@ -110,220 +179,79 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
     }
 
     @Override
+    public void putAll(final Map<? extends K, ? extends V> entries) {
+        new Batches<>(this).putAll(entries);
+    }
+
+    @Override
+    public void clear() {
+        new Batches<>(this).clear();
+    }
+
+    @Override
     public void replaceAll(final BiFunction<? super K, ? super V, ? extends V> function) {
-        keySet().forEach(key -> computeIfPresent(key, function.andThen(Objects::requireNonNull)));
+        Objects.requireNonNull(function, "function");
+        new Batches<>(this)
+                .replaceAll(entry -> Objects.requireNonNull(function.apply(entry.getKey(), entry.getValue()), "value"));
     }
 
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
-        return new View<Map.Entry<K, V>>(Written::new) {
-            @Override
-            public boolean remove(final Object other) {
-                return other instanceof Map.Entry<?, ?> entry
-                        && entry.getKey() != null
-                        && BlockingMap.this.remove(entry.getKey(), entry.getValue());
-            }
-        };
+        return new MapViews<>(this).entries();
     }
 
     @Override
     public Set<K> keySet() {
-        return new View<K>((key, value) -> key) {
-            @Override
-            public boolean contains(final Object key) {
-                return containsKey(key);
-            }
-
-            @Override
-            public boolean remove(final Object key) {
-                return BlockingMap.this.remove(key) != null;
-            }
-        };
+        return new MapViews<>(this).keys();
     }
 
     @Override
     public Collection<V> values() {
-        final View<V> view = new View<>((key, value) -> value);
-        return new AbstractCollection<>() {
-            @Override
-            public Iterator<V> iterator() {
-                return view.iterator();
-            }
-
-            @Override
-            public Spliterator<V> spliterator() {
-                return view.spliterator();
-            }
-
-            @Override
-            public int size() {
-                return view.size();
-            }
-
-            @Override
-            public boolean remove(final Object value) {
-                return entrySet().stream()
-                        .anyMatch(entry ->
-                                isSame(value, entry.getValue()) && BlockingMap.this.remove(entry.getKey(), value));
-            }
-
-            @Override
-            public boolean removeIf(final Predicate<? super V> test) {
-                return view.removeIf(test);
-            }
-
-            @Override
-            public boolean removeAll(final Collection<?> others) {
-                return removeIf(others::contains);
-            }
-
-            @Override
-            public boolean retainAll(final Collection<?> others) {
-                return removeIf(Predicate.not(others::contains));
-            }
-        };
+        return new MapViews<>(this).values();
     }
 
-    /** Makes a change if there is an entry that passes the test. Returns its value, or else null. */
-    private V change(final Write<K, V> write, final Predicate<V> test) {
-        while (true) {
-            final var before = find(write.key(), readInOrder()).filter(entry -> test.test(entry.value()));
-            if (before.isEmpty() || isMade(write.ifVersion(before.get().version()))) {
-                return before.map(entry -> entry.value()).orElse(null);
-            }
-        }
+    private Stored swap(final BlockingCall<K, V> call, final EncodedWrites write) {
+        return BlockingCall.formerOf(call.write(write.wantingFormer()));
     }
 
-    private boolean isMade(final Write<K, V> write) {
-        return await(map.write(List.of(write))).isPresent();
+    private Optional<Stored> find(final BlockingCall<K, V> call, final Object key) {
+        return ifStorable(call, key).flatMap(encoded -> encoded.in(call.read().state()));
     }
 
-    private CompletionStage<Snapshot<K, V>> readInOrder() {
-        return calls.readInOrder(moment -> moment);
+    private boolean has(final BlockingCall<K, V> call, final Stored entry, final Object value) {
+        return Sought.one(call.codec().values(), value).matches(entry.value());
     }
 
-    private Optional<io.totemic.map.Entry<V>> find(final Object key, final CompletionStage<Snapshot<K, V>> read) {
+    /** Empty for a key that cannot be in the map. */
+    private Optional<EncodedKey> ifStorable(final BlockingCall<K, V> call, final Object key) {
+        Objects.requireNonNull(key, "key");
         try {
-            return await(read).get(cast(Objects.requireNonNull(key, "key")));
+            return Optional.of(call.codec().key(cast(key)));
         } catch (final UnsendableMessageException neverStored) {
             return Optional.empty();
         }
     }
 
+    private EncodedKey keyOf(final BlockingCall<K, V> call, final K key) {
+        Objects.requireNonNull(key, "key");
+        final EntryCodec<K, V> codec = call.codec();
+        return Refusals.encoded(() -> codec.key(key));
+    }
+
+    private Change change(final BlockingCall<K, V> call, final EncodedKey key, final V value) {
+        return Refusals.encoded(() -> call.codec().putOrRemove(key, value));
+    }
+
+    private EncodedWrites encode(final BlockingCall<K, V> call, final Write<K, V> write) {
+        return encode(call, keyOf(call, write.key()), write);
+    }
+
+    private EncodedWrites encode(final BlockingCall<K, V> call, final EncodedKey key, final Write<K, V> write) {
+        return EncodedWrites.of(key, Refusals.encoded(() -> call.codec().change(key, write)));
+    }
+
     @SuppressWarnings("unchecked") // the codec refuses a key of another type
     private K cast(final Object key) {
         return (K) key;
-    }
-
-    /** Each read gives another object, so values without {@code equals} are compared by their fields. */
-    private static boolean isSame(final Object expected, final Object current) {
-        return Likeness.difference(expected, current).isEmpty();
-    }
-
-    private static <T> T await(final CompletionStage<T> call) {
-        try {
-            return call.toCompletableFuture().get();
-        } catch (final InterruptedException e) {
-            call.toCompletableFuture().cancel(false);
-            Thread.currentThread().interrupt();
-            throw new NotDoneException(Reason.UNKNOWN, "the thread was interrupted");
-        } catch (final ExecutionException e) {
-            if (e.getCause() instanceof NotDoneException notDone) {
-                // The stack of the caller says more than that of a pool.
-                throw (NotDoneException) notDone.fillInStackTrace();
-            }
-            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
-        }
-    }
-
-    /** An entry whose {@code setValue} writes to the map. */
-    @SuppressWarnings("serial") // the map cannot be serialized
-    private final class Written extends AbstractMap.SimpleEntry<K, V> {
-        private Written(final K key, final V value) {
-            super(key, value);
-        }
-
-        @Override
-        public V setValue(final V value) {
-            await(map.put(getKey(), value));
-            return super.setValue(value);
-        }
-    }
-
-    private class View<E> extends AbstractSet<E> {
-        private final BiFunction<K, V, E> element;
-
-        private View(final BiFunction<K, V, E> element) {
-            this.element = element;
-        }
-
-        @Override
-        public int size() {
-            return await(map.read()).size();
-        }
-
-        /** An entry that was written since the test is tested again. */
-        @Override
-        public boolean removeIf(final Predicate<? super E> test) {
-            Objects.requireNonNull(test, "test");
-            final Snapshot<K, V> moment = await(readInOrder());
-            boolean isAnyRemoved = false;
-            for (final Bytes encoded : moment.state().entries().keySet()) {
-                final K key = moment.keyOf(encoded);
-                final var entry = moment.entryAt(encoded).orElseThrow();
-                final Predicate<V> passes = value -> test.test(element.apply(key, value));
-                if (passes.test(entry.value())) {
-                    isAnyRemoved |=
-                            await(map.remove(key, entry.version())) || change(Write.remove(key), passes) != null;
-                }
-            }
-            return isAnyRemoved;
-        }
-
-        @Override
-        public boolean removeAll(final Collection<?> others) {
-            return removeIf(others::contains);
-        }
-
-        @Override
-        public boolean retainAll(final Collection<?> others) {
-            return removeIf(Predicate.not(others::contains));
-        }
-
-        /** Without a size, which would be that of another moment. */
-        @Override
-        public Spliterator<E> spliterator() {
-            return Spliterators.spliteratorUnknownSize(iterator(), Spliterator.CONCURRENT | Spliterator.NONNULL);
-        }
-
-        @Override
-        public Iterator<E> iterator() {
-            final Snapshot<K, V> moment = await(readInOrder());
-            final Iterator<Bytes> keys = moment.state().entries().keySet().iterator();
-            return new Iterator<>() {
-                private K last;
-
-                @Override
-                public boolean hasNext() {
-                    return keys.hasNext();
-                }
-
-                @Override
-                public E next() {
-                    final Bytes key = keys.next();
-                    last = moment.keyOf(key);
-                    return element.apply(last, moment.entryAt(key).orElseThrow().value());
-                }
-
-                @Override
-                public void remove() {
-                    if (last == null) {
-                        throw new IllegalStateException("next() has not been called since");
-                    }
-                    await(map.remove(last));
-                    last = null;
-                }
-            };
-        }
     }
 }

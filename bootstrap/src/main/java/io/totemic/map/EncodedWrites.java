@@ -4,27 +4,38 @@
  */
 package io.totemic.map;
 
-import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import java.util.List;
-import java.util.SortedMap;
 
 /**
  * Changes as they were at their call.
  *
- * @param formerKeys by the index of a change, the other bytes under which its key may be stored; mostly empty
+ * @param keys the key of each change
+ * @param wantsFormer whether the caller needs the entry that was under the first key
  */
-record EncodedWrites(List<Change> changes, SortedMap<Integer, Bytes> formerKeys) {
+record EncodedWrites(List<Change> changes, List<EncodedKey> keys, boolean wantsFormer) {
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
+
+    static EncodedWrites of(final EncodedKey key, final Change change) {
+        return new EncodedWrites(List.of(change), List.of(key), false);
+    }
+
+    EncodedWrites wantingFormer() {
+        return new EncodedWrites(changes, keys, true);
+    }
 
     long bytes() {
         long bytes = 0;
         for (final Change change : changes) {
-            bytes += (long) CHANGE_BYTES
-                    + change.key().length()
-                    + (change.value() == null ? 0 : change.value().length());
+            bytes += bytesOf(change);
         }
         return bytes;
+    }
+
+    static long bytesOf(final Change change) {
+        return (long) CHANGE_BYTES
+                + change.key().length()
+                + (change.value() == null ? 0 : change.value().length());
     }
 }

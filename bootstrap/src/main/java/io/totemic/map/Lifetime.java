@@ -10,10 +10,11 @@ import java.time.Duration;
 /**
  * How long an entry remains if nobody removes it. Each write of the entry sets it anew.
  *
- * <p>Time is counted in the order of the commands, in seconds that only pass while the map serves. So an entry lives at
- * least as long as it should, whatever clocks do, and longer by about a second and by every interruption: nobody loses
- * an entry because the cluster did not let him refresh it. If something must end at an instant, such as a credential,
- * write the instant into the value and compare it when you read.
+ * <p>Time is counted in the order of the commands, in whole seconds that only pass while the map serves. So an entry
+ * lives at least as long as it should, whatever the time of day is. However long that is, it ends up to about two
+ * seconds late, and later by every interruption: nobody loses an entry because the cluster did not let him refresh it.
+ * If something must end at an instant, such as a credential, write the instant into the value and compare it when you
+ * read.
  *
  * @param atLeast null if time does not remove the entry
  * @param isWhileHere whether the entry is removed when the map on the node that wrote it stops, or when that node is

@@ -9,36 +9,46 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
+import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Receipts;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.calls.Reply;
+import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.Subscribers;
 import io.totemic.map.ReplicatedMap.Attach;
 import io.totemic.map.ReplicatedMap.CallRead;
+import io.totemic.map.ReplicatedMap.CallUpdate;
 import io.totemic.map.ReplicatedMap.CallWrite;
 import io.totemic.map.ReplicatedMap.Close;
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.ReplicatedMap.Decided;
 import io.totemic.map.ReplicatedMap.Departed;
 import io.totemic.map.ReplicatedMap.Destroy;
 import io.totemic.map.ReplicatedMap.DestroyDue;
 import io.totemic.map.ReplicatedMap.Drained;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ForRepeater;
+import io.totemic.map.ReplicatedMap.GateDue;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.ReplicatedMap.Read;
 import io.totemic.map.ReplicatedMap.ReadAgain;
 import io.totemic.map.ReplicatedMap.ReadAnswered;
 import io.totemic.map.ReplicatedMap.ReadDue;
 import io.totemic.map.ReplicatedMap.ReadLocal;
+import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.ReplicatedMap.Receipt;
 import io.totemic.map.ReplicatedMap.TickDue;
+import io.totemic.map.ReplicatedMap.TurnOver;
+import io.totemic.map.ReplicatedMap.UpdateDue;
 import io.totemic.map.ReplicatedMap.Watch;
 import io.totemic.map.ReplicatedMap.WatcherEnded;
 import io.totemic.map.ReplicatedMap.Withdraw;
 import io.totemic.map.ReplicatedMap.WriteAll;
-import io.totemic.map.ReplicatedMap.WriteReply;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
@@ -50,7 +60,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -73,9 +82,10 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private final TimerScheduler<Command<K, V>> timers;
-    private final NodeUsers users;
+    private final Replicas replicas;
     private final EntryCodec<K, V> codec;
-    private final long limitBytes;
+    private final Duration timeout;
+
     private final Repeater<MapState, MapCommand, MapResult, Command<K, V>> replica;
     private final SharedReads<K, V> reads;
     private final Destruction<K, V> destruction;
@@ -83,12 +93,18 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final CallbackBatches answers;
     private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
     private final TickTimer<K, V> ticks;
+    private final Sender sender;
+    private final Turns<K, V> turns;
+    private final WriteGate<K, V> gate;
+    private final Updates<K, V> updates;
+    private final DuplicateLog duplicates;
     private final List<MapCalls<K, V>> handles = new ArrayList<>();
     private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
 
     /** The role by which a refusal is explained: a new map has forgotten nothing. */
     private Role role = Role.SUSPENDED;
 
+    private Capabilities capabilities = Capabilities.NONE;
     private Stage stage = Stage.OPEN;
     private String ended = "";
 
@@ -102,8 +118,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         super(context);
         this.timers = timers;
         this.codec = codec;
-        users = node.replicas().users();
-        limitBytes = settings.limitBytes();
+        replicas = node.replicas();
+
         replica = new Repeater<>(
                 context,
                 timers,
@@ -111,9 +127,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 new Repeater.Subject<>(
                         node,
                         ReplicatedMap.GROUP_PREFIX + name,
-                        new MapMachine(key -> codec.key(key), stored -> codec.entry(stored)
-                                .value()),
-                        settings.replication(),
+                        new MapMachine(codec.indexed(MapState.EMPTY), key -> codec.key(key), codec::value),
+                        settings.replication(codec),
                         MapCodecs.RESULTS,
                         settings.patience(),
                         settings.usage()),
@@ -123,10 +138,19 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         receipts = new Receipts(context, Receipt::new);
         watchers = new Subscribers<>(receipts, (before, now) -> MapEvents.between(before, now, codec));
         destruction = new Destruction<>(timers, replica, settings.patience());
-        ticks = new TickTimer<>(timers);
+
         answers = settings.hasDirectCallbacks()
                 ? new CallbackBatches(Runnable::run, Duration.ZERO)
                 : CallbackBatches.of(context.getSystem());
+        timeout = settings.patience();
+        final SchedulerClock clock = SchedulerClock.of(context.getSystem());
+        ticks = new TickTimer<>(timers, clock, replica);
+        sender = new Sender(replica, ticks, () -> role, settings.limitBytes(), codec.hasSpellings());
+        turns = new Turns<>(timers);
+        gate = new WriteGate<>(timers, timeout, turns, reads);
+        updates = new Updates<>(
+                timers, timeout, new Updates.Parts<>(context.getSelf(), clock, answers, reads, sender, turns));
+        duplicates = new DuplicateLog(name, codec);
     }
 
     @Override
@@ -141,7 +165,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                     }
                 })
                 .onSignal(PostStop.class, signal -> {
-                    end(users.hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
+                    end(replicas.users().hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
                     watchers.flush();
                     handles.forEach(handle -> handle.pending().stop(ended));
                     return this;
@@ -158,18 +182,33 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         if (message instanceof ForRepeater<K, V> wrapped) {
             replica.on(wrapped.signal());
         } else if (message instanceof CallWrite<K, V> call) {
-            onCall(call);
+            begin(
+                    call.interest(),
+                    write(call.writes(), call.isBlocking(), call.interest().isDone(), call.client()));
         } else if (message instanceof WriteAll<K, V> write) {
-            write(
-                    write.writes().stream().map(Write::key).toList(),
-                    known -> known.encode(write.writes()),
-                    reply -> write.replyTo().tell(reply.get()));
+            write(known -> known.encode(write.writes()), false, false, outcome -> write.replyTo()
+                    .tell(outcome.reply(write.writes(), codec)));
+        } else if (message instanceof CallUpdate<K, V> call) {
+            begin(call.interest(), update(call));
+        } else if (message instanceof Decided<K, V> decided) {
+            updates.onDecided(decided);
         } else if (message instanceof Withdraw<K, V> withdrawn) {
-            replica.withdraw(withdrawn.number());
+            withdrawn.expiry().run();
         } else if (message instanceof CallRead<K, V> call) {
-            reads.add(call.isOrdered(), call.client());
+            begin(call.interest(), call.isOrdered() ? readInOrder(call.client()) : read(false, call.client()));
         } else if (message instanceof Read<K, V> read) {
-            reads.add(false, read.replyTo()::tell);
+            if (reads.isFull()) {
+                read.replyTo().tell(new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY));
+            } else {
+                reads.add(false, read.replyTo()::tell);
+            }
+        } else if (message instanceof UpdateDue<K, V> due) {
+            updates.onDue(due.due());
+        } else if (message instanceof GateDue<K, V> due) {
+            gate.onDue(due);
+        } else if (message instanceof TurnOver<K, V> over) {
+            turns.onOver(over.claim());
+            onTurnsChanged();
         } else if (message instanceof ReadAnswered<K, V> answered) {
             offerForReads(answered);
             reads.onAnswer(answered.lastAsked(), answered.answer(), role, codec);
@@ -181,7 +220,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             read.replyTo().tell(latest.map());
         } else if (message instanceof Attach<K, V> attach) {
             handles.add(attach.handle());
-            attach.handle().onAttached(codec, Callbacks.of(getContext().getSystem()), answers);
+            attach.handle().onAttached(codec, timeout, Callbacks.of(getContext().getSystem()), answers);
             attach.handle().show(latest.map());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
@@ -190,10 +229,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             watchers.remove(gone.watcher());
         } else if (message instanceof Receipt<K, V> receipt) {
             receipts.on(receipt.receipt());
-        } else if (message instanceof TickDue<K, V> due) {
-            tick(due.number());
+        } else if (message instanceof TickDue<K, V>) {
+            ticks.onDue();
         } else if (message instanceof Close<K, V> && stage == Stage.OPEN) {
             stage = Stage.DRAINING;
+            replicas.onClosing(getContext().getSelf().path());
             timers.startSingleTimer(new Drained<>(), DRAINED_WITHIN);
         } else if (message instanceof Destroy<K, V> destroy) {
             destruction.add(destroy.call());
@@ -205,7 +245,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Departed<K, V>) {
             return Behaviors.stopped();
         }
-        if (stage == Stage.DRAINING && (message instanceof Drained<K, V> || (replica.isIdle() && reads.isIdle()))) {
+        if (stage == Stage.DRAINING && (message instanceof Drained<K, V> || isIdle())) {
             handOver();
         }
         return this;
@@ -220,39 +260,78 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         }
     }
 
-    private void onCall(final CallWrite<K, V> call) {
-        if (call.reply().isDone()) {
-            call.client().accept(() -> new NotDone<>(Reason.NOT_READY, "it was withdrawn"));
-            return;
-        }
-        final long number = write(call.keys(), call.writes(), call.client());
+    /** A call whose caller loses interest ends as if its patience were over. */
+    private void begin(final Reply<?> interest, final Runnable expiry) {
         final ActorRef<Command<K, V>> self = getContext().getSelf();
-        call.reply().onAbandoned(() -> self.tell(new Withdraw<>(number)));
+        interest.onAbandoned(() -> self.tell(new Withdraw<>(expiry)));
     }
 
-    /** Returns the number of the command, if there is one. The client chooses the thread that decodes its reply. */
-    private long write(
-            final List<K> keys,
+    /** Returns what ends the patience of the call, as do the next three methods. */
+    private Runnable write(
             final Function<EntryCodec<K, V>, EncodedWrites> writes,
-            final Consumer<Supplier<WriteReply<K, V>>> client) {
+            final boolean isBlocking,
+            final boolean isWithdrawn,
+            final Consumer<WriteOutcome> client) {
+        if (isWithdrawn || (!isBlocking && gate.isFull())) {
+            client.accept(WriteOutcome.of(
+                    isWithdrawn ? sender.obstacle() : new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY)));
+            return () -> {};
+        }
         final EncodedWrites encoded;
         try {
             encoded = writes.apply(codec);
         } catch (final RuntimeException e) {
-            client.accept(() -> Refusals.of(e));
-            return 0;
+            client.accept(WriteOutcome.of(Refusals.of(e)));
+            return () -> {};
         }
-        return replica.add(new OpenWrite(encoded, limitBytes, answer -> {
-            final Role then = role;
-            client.accept(() -> answer instanceof Done<MapResult> done
-                    ? OpenWrite.replyTo(keys, done, codec, limitBytes)
-                    : Refusals.of(answer, then));
+        final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();
+        return gate.pass(
+                encoded,
+                isBlocking,
+                needsView,
+                onAnswered -> sender.send(encoded, null, isBlocking, outcome -> {
+                    onAnswered.run();
+                    client.accept(outcome);
+                }));
+    }
+
+    private Runnable update(final CallUpdate<K, V> call) {
+        final EncodedKey key;
+        try {
+            key = call.key().get();
+        } catch (final RuntimeException e) {
+            call.update().onNotDone(Refusals.of(e));
+            return () -> {};
+        }
+        return gate.follow(onAnswered -> updates.add(key, call.update(), onAnswered));
+    }
+
+    private Runnable readInOrder(final Consumer<ReadReply<K, V>> client) {
+        return gate.follow(onAnswered -> read(true, reply -> {
+            onAnswered.run();
+            client.accept(reply);
         }));
+    }
+
+    private Runnable read(final boolean isOrdered, final Consumer<ReadReply<K, V>> client) {
+        final long number = reads.add(isOrdered, client);
+        return () -> reads.expire(List.of(number), role);
+    }
+
+    private void onTurnsChanged() {
+        gate.onTurnsChanged();
+        updates.onTurnsChanged();
+    }
+
+    private boolean isIdle() {
+        return replica.isIdle() && reads.isIdle() && gate.isIdle() && updates.isIdle();
     }
 
     /** As when the node leaves: a rolling deploy that closes its maps first must not lose them. */
     private void handOver() {
         stage = Stage.HANDING_OVER;
+        // The replica may have started only after the map was closed.
+        replicas.onClosing(getContext().getSelf().path());
         end(MapCalls.CLOSED);
         final Replicas.Depart depart = new Replicas.Depart(new CompletableFuture<>());
         getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed<>());
@@ -263,9 +342,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         if (ended.isEmpty()) {
             ended = reason;
             publish(latest.map().suspended());
-            timers.cancel(TickTimer.class);
+            ticks.stop();
         }
+        updates.end(ended);
         replica.end(ended);
+        gate.end();
         reads.giveUp(ended);
         destruction.onEnded(ended);
     }
@@ -281,7 +362,14 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             final View<MapState> view = observation.view();
             role = observation.isNew() ? Role.CATCHING_UP : view.role();
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
+            capabilities = observation.capabilities();
             ticks.onView(view);
+            updates.onObserved(observation);
+            gate.inVain(observation.isLost());
+            if (turns.onClaims(view.isServing() ? view.state().claims() : List.of())) {
+                onTurnsChanged();
+            }
+            duplicates.onState(view.state());
             reads.onObserved(observation);
         }
     }
@@ -290,13 +378,5 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         latest = latest.next(now);
         handles.forEach(handle -> handle.show(now));
         watchers.publish(latest);
-    }
-
-    private void tick(final long number) {
-        ticks.onDue(number);
-        replica.add(Repeater.Request.of(
-                new MapCommand.Tick(number),
-                answer -> ticks.onAnswer(
-                        answer instanceof Done<MapResult> done && done.result().equals(new MapResult.Ticked(true)))));
     }
 }

@@ -7,18 +7,14 @@ package io.totemic.map;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
 import io.totemic.map.ReplicatedMap.NotDone;
-import io.totemic.map.ReplicatedMap.Unmet;
-import io.totemic.map.ReplicatedMap.WriteReply;
-import io.totemic.map.ReplicatedMap.Written;
+import io.totemic.map.core.Stored;
 import io.totemic.replicated.Observation;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -35,8 +31,8 @@ final class MapCalls<K, V> {
     private final ActorRef<ReplicatedMap.Command<K, V>> actor;
     private final PendingCalls pending = new PendingCalls();
     private final Runnable onClose;
-    private final List<EntryListener<K, V>> listeners = new CopyOnWriteArrayList<>();
-    private volatile MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
+    private final Listeners<K, V> listeners = new Listeners<>(pending);
+    private volatile Duration timeout;
 
     /** The answer to the last leased read; null if the map has changed since. */
     private volatile Leased<K, V> leased;
@@ -44,14 +40,21 @@ final class MapCalls<K, V> {
     /** Null while only the actor knows it. */
     private volatile EntryCodec<K, V> codec;
 
-    MapCalls(final ActorRef<ReplicatedMap.Command<K, V>> actor, final EntryCodec<K, V> codec, final Runnable onClose) {
+    MapCalls(
+            final ActorRef<ReplicatedMap.Command<K, V>> actor,
+            final EntryCodec<K, V> codec,
+            final Duration timeout,
+            final Runnable onClose) {
         this.onClose = onClose;
         this.actor = actor;
         this.codec = codec;
+        this.timeout = timeout;
     }
 
-    void onAttached(final EntryCodec<K, V> ofActor, final Executor callbacks, final Executor answers) {
+    void onAttached(
+            final EntryCodec<K, V> ofActor, final Duration ofMap, final Executor callbacks, final Executor answers) {
         codec = ofActor;
+        timeout = ofMap;
         pending.callBackOn(callbacks, answers);
     }
 
@@ -61,38 +64,37 @@ final class MapCalls<K, V> {
 
     void show(final Snapshot<K, V> now) {
         leased = null;
-        latest = latest.next(now);
-        listeners.forEach(EntryListener::onChange);
+        listeners.show(now);
     }
 
-    MapEvents.Seen<K, V> seen() {
-        return latest;
+    ActorRef<ReplicatedMap.Command<K, V>> actor() {
+        return actor;
     }
 
-    Subscription listen(final EntryListener.Step<K, V> step) {
-        final EntryListener<K, V> listener = new EntryListener<>(this, step);
-        listeners.add(listener);
-        if (latest.map().isServing()) {
-            listener.onChange();
-        }
-        return listener;
+    /** Null until the actor has answered a call. */
+    EntryCodec<K, V> codec() {
+        return codec;
     }
 
-    void remove(final EntryListener<K, V> listener) {
-        listeners.remove(listener);
+    Duration timeout() {
+        return timeout;
+    }
+
+    Listeners<K, V> listeners() {
+        return listeners;
     }
 
     /** The key as it is now. */
-    Supplier<EntryCodec.Key> encoded(final K key) {
+    Supplier<EncodedKey> encoded(final K key) {
         if (codec == null) {
             return () -> codec.key(key);
         }
-        final EntryCodec.Key encoded = codec.key(key);
+        final EncodedKey encoded = codec.key(key);
         return () -> encoded;
     }
 
     Snapshot<K, V> latest() {
-        return pending.isRefusing() ? latest.map().suspended() : latest.map();
+        return pending.isRefusing() ? listeners.latest().suspended() : listeners.latest();
     }
 
     PendingCalls pending() {
@@ -107,7 +109,7 @@ final class MapCalls<K, V> {
     }
 
     Reply<Done> destroy() {
-        final PendingCalls.Fallback<Done> failing = fallback(Reason.UNKNOWN);
+        final PendingCalls.Fallback<Done> failing = Refusals.fallback(Reason.UNKNOWN);
         return pending.call(
                 0,
                 (cause, explanation) ->
@@ -120,9 +122,9 @@ final class MapCalls<K, V> {
     }
 
     /** Makes a call with the key as it is now. */
-    private <T> Reply<T> withKey(final K key, final Function<Supplier<EntryCodec.Key>, Reply<T>> call) {
+    private <T> Reply<T> withKey(final K key, final Function<Supplier<EncodedKey>, Reply<T>> call) {
         Objects.requireNonNull(key, "key");
-        final Supplier<EntryCodec.Key> encoded;
+        final Supplier<EncodedKey> encoded;
         try {
             encoded = encoded(key);
         } catch (final RuntimeException e) {
@@ -131,48 +133,43 @@ final class MapCalls<K, V> {
         return call.apply(encoded);
     }
 
-    <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
+    /** The map, if a lease says that it is the latest of all; otherwise null. */
+    Snapshot<K, V> leased() {
         final Leased<K, V> last = leased;
-        if (last == null || pending.isRefusing() || !last.isLatest.getAsBoolean()) {
-            return askActor(false, result);
+        return last == null || pending.isRefusing() || !last.isLatest.getAsBoolean() ? null : last.map;
+    }
+
+    <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
+        final Snapshot<K, V> map = leased();
+        if (map == null) {
+            return pending.call(
+                    0,
+                    Refusals.fallback(Reason.NOT_READY),
+                    call -> actor.tell(new ReplicatedMap.CallRead<>(
+                            false, call.reply(), reply -> call.answer(() -> result.apply(orThrow(reply))))));
         }
         final Reply<T> reply = new Reply<>();
         try {
-            reply.deliver(result.apply(last.map));
+            reply.deliver(result.apply(map));
         } catch (final Throwable ofCodec) {
             reply.fail(ofCodec);
         }
         return reply;
     }
 
-    /** A read on which a change depends. A leased one could overtake an earlier write of the caller. */
-    <T> Reply<T> readInOrder(final Function<Snapshot<K, V>, T> result) {
-        return askActor(true, result);
+    static <K, V> Snapshot<K, V> orThrow(final ReplicatedMap.ReadReply<K, V> reply) {
+        if (reply instanceof NotDone<K, V> notDone) {
+            throw Refusals.failure(notDone);
+        }
+        return (Snapshot<K, V>) reply;
     }
 
-    private <T> Reply<T> askActor(final boolean isOrdered, final Function<Snapshot<K, V>, T> result) {
-        return pending.call(
-                0,
-                fallback(Reason.NOT_READY),
-                call -> actor.tell(new ReplicatedMap.CallRead<>(
-                        isOrdered,
-                        reply -> call.answer(() -> {
-                            if (reply instanceof NotDone<K, V> notDone) {
-                                throw failure(notDone);
-                            }
-                            return result.apply((Snapshot<K, V>) reply);
-                        }))));
-    }
-
-    <T> Reply<T> write(final List<Write<K, V>> given, final Function<WriteReply<K, V>, T> result) {
+    <T> Reply<T> write(final List<Write<K, V>> given, final Function<WriteOutcome, T> result) {
         final List<Write<K, V>> writes = List.copyOf(given);
-        return write(writes.stream().map(Write::key).toList(), known -> known.encode(writes), result);
+        return write(known -> known.encode(writes), result);
     }
 
-    private <T> Reply<T> write(
-            final List<K> keys,
-            final Function<EntryCodec<K, V>, EncodedWrites> encode,
-            final Function<WriteReply<K, V>, T> result) {
+    <T> Reply<T> write(final Function<EntryCodec<K, V>, EncodedWrites> encode, final Function<WriteOutcome, T> result) {
         final EncodedWrites encoded;
         try {
             encoded = codec == null ? null : encode.apply(codec);
@@ -181,84 +178,36 @@ final class MapCalls<K, V> {
         }
         return pending.call(
                 encoded == null ? 0 : encoded.bytes(),
-                fallback(Reason.UNKNOWN),
+                Refusals.fallback(Reason.UNKNOWN),
                 call -> actor.tell(new ReplicatedMap.CallWrite<K, V>(
-                        keys,
                         encoded == null ? encode : known -> encoded,
+                        false,
                         call.reply(),
-                        reply -> call.answer(() -> result.apply(orThrow(reply.get()))))));
+                        outcome -> call.answer(() -> result.apply(outcome)))));
     }
 
-    /** Reads, then writes on the condition that the entry is unchanged, until that holds or the caller gives up. */
     Reply<Entry<V>> update(
             final K key, final Function<Optional<V>, V> function, final UnaryOperator<Write<K, V>> withLifetime) {
         Objects.requireNonNull(function, "function");
-        final Function<Optional<V>, Write<K, V>> change =
-                before -> withLifetime.apply(Write.put(key, function.apply(before)));
         return withKey(key, encoded -> {
-            final Reply<Entry<V>> result = new Reply<>();
-            step(
-                    result,
-                    readInOrder(map -> map.find(encoded.get())),
-                    current -> replace(result, key, encoded.get(), change, current));
-            return result;
+            final Function<Stored, Update.Decision<Entry<V>>> decide = current -> {
+                final V value = function.apply(Optional.ofNullable(current).map(codec::value));
+                final Write<K, V> put = withLifetime.apply(Write.put(key, value));
+                return new Update.Decision<>(
+                        Refusals.encoded(() -> codec.change(encoded.get(), put)),
+                        version -> new Entry<>(value, version));
+            };
+            return pending.call(
+                    0,
+                    Refusals.<Entry<V>>fallback(Reason.UNKNOWN),
+                    call -> actor.tell(
+                            new ReplicatedMap.CallUpdate<>(encoded, call.reply(), new Update<>(call, decide, null))));
         });
-    }
-
-    private void replace(
-            final Reply<Entry<V>> result,
-            final K key,
-            final EntryCodec.Key encoded,
-            final Function<Optional<V>, Write<K, V>> function,
-            final Optional<Entry<V>> current) {
-        final Write<K, V> put = function.apply(current.map(Entry::value));
-        final List<Write<K, V>> writes =
-                List.of(current.map(entry -> put.ifVersion(entry.version())).orElseGet(put::ifAbsent));
-        if (!result.isDone()) {
-            step(result, write(List.of(key), known -> known.encode(writes, same -> encoded), reply -> reply), reply -> {
-                if (reply instanceof Written<K, V> written) {
-                    result.deliver(new Entry<>(put.value(), written.version()));
-                } else {
-                    replace(result, key, encoded, function, ((Unmet<K, V>) reply).current());
-                }
-            });
-        }
-    }
-
-    private static <T> void step(final Reply<?> result, final CompletionStage<T> call, final Consumer<T> next) {
-        result.onAbandoned(() -> call.toCompletableFuture().cancel(false));
-        call.thenAccept(next).exceptionally(failure -> {
-            result.fail(failure);
-            return null;
-        });
-    }
-
-    private WriteReply<K, V> orThrow(final WriteReply<K, V> reply) {
-        if (reply instanceof NotDone<K, V> notDone) {
-            throw failure(notDone);
-        }
-        return reply;
     }
 
     private static <T> Reply<T> refused(final RuntimeException ofCodec) {
         final Reply<T> reply = new Reply<>();
-        reply.fail(failure(Refusals.of(ofCodec)));
+        reply.fail(Refusals.failure(Refusals.of(ofCodec)));
         return reply;
-    }
-
-    private static NotDoneException failure(final NotDone<?, ?> notDone) {
-        return new NotDoneException(notDone.reason(), notDone.explanation());
-    }
-
-    private static <T> PendingCalls.Fallback<T> fallback(final Reason ifInterrupted) {
-        return (cause, explanation) -> {
-            throw new NotDoneException(
-                    switch (cause) {
-                        case FULL -> Reason.NOT_READY;
-                        case ENDED -> Reason.REFUSED;
-                        case INTERRUPTED -> ifInterrupted;
-                    },
-                    explanation);
-        };
     }
 }

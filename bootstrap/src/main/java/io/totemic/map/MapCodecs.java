@@ -9,6 +9,7 @@ import io.totemic.UnreadableMessageException;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * What the replicas of a map send to each other. Big-endian; each message begins with the number of the format, u8 = 1.
@@ -37,15 +39,19 @@ import java.util.function.Function;
  *
  * write    u8 = 1, limit i64, number of changes i32, changes: action u8, condition u8, version, ticks i64,
  *          is owned u8, key bytes, for a put also value bytes
+ *          then hints, unless there are none
+ * hints    flags u8 (1 former entry wanted, 2 canonical keys, 4 turn), spare ticks u8, for a turn ticket i64 and ms i32
  * tick     u8 = 2, number i64
  *
- * written  u8 = 1, version
+ * written  u8 = 1, version, if the former entry is known u8 = 1, and stored if there was one
  * unmet    u8 = 2, index of the change i32, stored if there is an entry
  * full     u8 = 3, bytes i64
  * ticked   u8 = 4, is next u8
  *
  * state    tick i64, entries: key bytes, stored
  * </pre>
+ *
+ * <p>Older builds ignore what follows the changes of a write, and what follows the version in a result.
  */
 final class MapCodecs {
 
@@ -56,6 +62,10 @@ final class MapCodecs {
     private static final byte UNMET = 2;
     private static final byte FULL = 3;
     private static final byte TICKED = 4;
+
+    private static final int WANTS_FORMER = 1;
+    private static final int CANONICAL_KEYS = 2;
+    private static final int TURN = 4;
 
     private static final int VERSION_BYTES = 2 * Long.BYTES;
     private static final int STORED_BYTES = Integer.BYTES + VERSION_BYTES + Long.BYTES + 1 + 2 * Integer.BYTES;
@@ -74,9 +84,14 @@ final class MapCodecs {
 
     static final PayloadCodec<MapCommand> COMMANDS = codec(MapCodecs::encodeCommand, MapCodecs::decodeCommand);
     static final PayloadCodec<MapResult> RESULTS = codec(MapCodecs::encodeResult, MapCodecs::decodeResult);
-    static final PayloadCodec<MapState> STATES = new States();
+    static final PayloadCodec<MapState> STATES = new States(UnaryOperator.identity());
 
     private MapCodecs() {}
+
+    /** Like {@link #STATES}, with a last step for each state that is decoded. */
+    static PayloadCodec<MapState> states(final UnaryOperator<MapState> finish) {
+        return new States(finish);
+    }
 
     private static <T> PayloadCodec<T> codec(
             final Function<T, ByteBuffer> encode, final Function<ByteBuffer, T> decode) {
@@ -108,7 +123,7 @@ final class MapCodecs {
             return allocate(1 + Long.BYTES).put(TICK).putLong(tick.number());
         }
         final MapCommand.Write write = (MapCommand.Write) command;
-        long length = 1 + Long.BYTES + Integer.BYTES;
+        long length = 1L + Long.BYTES + Integer.BYTES + lengthOf(write.hints());
         for (final Change change : write.changes()) {
             length += CHANGE_BYTES + change.key().length();
             length +=
@@ -129,7 +144,36 @@ final class MapCodecs {
                 putBytes(buffer, change.value());
             }
         }
+        putHints(buffer, write.hints());
         return buffer;
+    }
+
+    private static int lengthOf(final Hints hints) {
+        return hints.equals(Hints.NONE) ? 0 : 2 + (hints.turn() == null ? 0 : Long.BYTES + Integer.BYTES);
+    }
+
+    private static void putHints(final ByteBuffer buffer, final Hints hints) {
+        if (!hints.equals(Hints.NONE)) {
+            final int flags = (hints.wantsFormer() ? WANTS_FORMER : 0)
+                    | (hints.hasCanonicalKeys() ? CANONICAL_KEYS : 0)
+                    | (hints.turn() == null ? 0 : TURN);
+            buffer.put((byte) flags).put((byte) hints.spareTicks());
+        }
+        if (hints.turn() != null) {
+            buffer.putLong(hints.turn().ticket()).putInt(hints.turn().lengthMs());
+        }
+    }
+
+    private static Hints getHints(final ByteBuffer buffer) {
+        if (!buffer.hasRemaining()) {
+            return Hints.NONE;
+        }
+        final int flags = buffer.get();
+        return new Hints(
+                (flags & WANTS_FORMER) != 0,
+                (flags & CANONICAL_KEYS) != 0,
+                Byte.toUnsignedInt(buffer.get()),
+                (flags & TURN) == 0 ? null : new Hints.Turn(buffer.getLong(), buffer.getInt()));
     }
 
     private static MapCommand decodeCommand(final ByteBuffer buffer) {
@@ -159,7 +203,7 @@ final class MapCodecs {
                     ticks,
                     isOwned));
         }
-        return new MapCommand.Write(changes, limitBytes);
+        return new MapCommand.Write(changes, limitBytes, getHints(buffer));
     }
 
     private static ByteBuffer encodeResult(final MapResult result) {
@@ -179,14 +223,30 @@ final class MapCodecs {
         if (result instanceof MapResult.Ticked ticked) {
             return allocate(2).put(TICKED).put((byte) (ticked.isNext() ? 1 : 0));
         }
-        final ByteBuffer buffer = allocate(1 + VERSION_BYTES).put(WRITTEN);
-        putVersion(buffer, ((MapResult.Written) result).version());
+        final MapResult.Written written = (MapResult.Written) result;
+        final long formerBytes = written.former() == null ? 0 : lengthOf(written.former());
+        final ByteBuffer buffer = allocate(1 + VERSION_BYTES + (written.isFormerKnown() ? 1 + formerBytes : 0))
+                .put(WRITTEN);
+        putVersion(buffer, written.version());
+        if (written.isFormerKnown()) {
+            buffer.put((byte) 1);
+        }
+        if (written.former() != null) {
+            putStored(buffer, written.former());
+        }
         return buffer;
+    }
+
+    private static MapResult getWritten(final ByteBuffer buffer) {
+        final Place version = getVersion(buffer);
+        return buffer.hasRemaining() && buffer.get() == 1
+                ? new MapResult.Written(version, true, buffer.hasRemaining() ? getStored(buffer) : null)
+                : new MapResult.Written(version);
     }
 
     private static MapResult decodeResult(final ByteBuffer buffer) {
         return switch (buffer.get()) {
-            case WRITTEN -> new MapResult.Written(getVersion(buffer));
+            case WRITTEN -> getWritten(buffer);
             case UNMET -> new MapResult.Unmet(buffer.getInt(), buffer.hasRemaining() ? getStored(buffer) : null);
             case FULL -> new MapResult.Full(buffer.getLong());
             case TICKED -> new MapResult.Ticked(buffer.get() != 0);
@@ -195,7 +255,7 @@ final class MapCodecs {
     }
 
     /** Encodes and decodes entry by entry. */
-    private static final class States implements StreamingCodec<MapState> {
+    private record States(UnaryOperator<MapState> finish) implements StreamingCodec<MapState> {
 
         /** Exact, without the header. */
         @Override
@@ -231,7 +291,7 @@ final class MapCodecs {
                     final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
                     entries.put(key, getStored(value, ByteBuffer.wrap(bytes.take(STORED_BYTES - Integer.BYTES))));
                 }
-                return MapState.of(entries, tick);
+                return finish.apply(MapState.of(entries, tick));
             } catch (final BufferUnderflowException | IllegalArgumentException e) {
                 throw new UnreadableMessageException("these " + length + " bytes are not of a map", e);
             }

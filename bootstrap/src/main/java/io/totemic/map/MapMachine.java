@@ -21,18 +21,20 @@ import java.util.function.Function;
 /** {@link MapState} as a replicated state machine. */
 final class MapMachine implements InspectableMachine<MapState, MapCommand, MapResult> {
 
+    private final MapState initial;
     private final Function<Bytes, ?> keys;
     private final Function<Stored, ?> values;
 
     /** The functions decode entries for operators. */
-    MapMachine(final Function<Bytes, ?> keys, final Function<Stored, ?> values) {
+    MapMachine(final MapState initial, final Function<Bytes, ?> keys, final Function<Stored, ?> values) {
+        this.initial = initial;
         this.keys = keys;
         this.values = values;
     }
 
     @Override
     public MapState initialState() {
-        return MapState.EMPTY;
+        return initial;
     }
 
     @Override

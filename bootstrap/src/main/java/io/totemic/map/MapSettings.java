@@ -9,10 +9,12 @@ import io.totemic.PayloadType;
 import io.totemic.TotemicNode;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Usage;
 import io.totemic.replicated.core.NewLife;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Objects;
@@ -33,15 +35,20 @@ public final class MapSettings<K, V> {
     private static final long LIMIT_MOST_BYTES = 1024L * 1024 * 1024;
 
     /** Longer than a rolling restart or a healing partition interrupts a cluster with the default settings. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final ReplicationSettings<MapState, MapCommand> IN_MEMORY =
             ReplicationSettings.of(MapCodecs.COMMANDS, MapCodecs.STATES);
 
     private enum Option {
         DIRECT_CALLBACKS,
-        LEASED_READS
+        LEASED_READS,
+        /** All builds have written the keys as the same bytes. */
+        PRIMITIVE_KEYS
     }
+
+    private static final Set<Type> PRIMITIVES =
+            Set.of(String.class, Long.class, long.class, Integer.class, int.class, byte[].class);
 
     private final Function<TotemicNode, PayloadCodec<K>> keys;
     private final Function<TotemicNode, PayloadCodec<V>> values;
@@ -78,7 +85,12 @@ public final class MapSettings<K, V> {
     /** The same with keys and values of generic types. */
     public static <K, V> MapSettings<K, V> of(final PayloadType<K> keys, final PayloadType<V> values) {
         return new MapSettings<>(
-                node -> node.codecOf(keys), node -> node.codecOf(values), LIMIT_BYTES, PATIENCE, IN_MEMORY, Set.of());
+                node -> node.codecOf(keys),
+                node -> node.codecOf(values),
+                LIMIT_BYTES,
+                PATIENCE,
+                IN_MEMORY,
+                PRIMITIVES.contains(keys.type()) ? Set.of(Option.PRIMITIVE_KEYS) : Set.of());
     }
 
     /** Keys and values with these codecs. */
@@ -103,7 +115,7 @@ public final class MapSettings<K, V> {
 
     /**
      * A copy with another time for which an operation is repeated before it is answered with a {@link Reason}; 30 s by
-     * default.
+     * default. It covers a whole call, with the wait for room and all attempts of a function.
      */
     public MapSettings<K, V> withTimeout(final Duration timeout) {
         return withPatience(timeout);
@@ -176,7 +188,11 @@ public final class MapSettings<K, V> {
     }
 
     EntryCodec<K, V> codec(final TotemicNode node) {
-        return new EntryCodec<>(keys.apply(node), values.apply(node));
+        final PayloadCodec<K> ofKeys = keys.apply(node);
+        return new EntryCodec<>(
+                ofKeys,
+                values.apply(node),
+                ofKeys instanceof SerializedPayloads<K> && !options.contains(Option.PRIMITIVE_KEYS));
     }
 
     long limitBytes() {
@@ -187,7 +203,11 @@ public final class MapSettings<K, V> {
         return patience;
     }
 
-    ReplicationSettings<MapState, MapCommand> replication() {
-        return replication;
+    boolean isDurable() {
+        return replication.isDurable();
+    }
+
+    ReplicationSettings<MapState, MapCommand> replication(final EntryCodec<K, V> codec) {
+        return replication.with(MapCodecs.COMMANDS, MapCodecs.states(codec::indexed));
     }
 }

@@ -16,6 +16,16 @@ public final class NotDoneException extends RuntimeException {
         this.reason = reason;
     }
 
+    private NotDoneException(final NotDoneException last, final String earlier) {
+        super(last.getMessage() + "; " + earlier, last);
+        reason = last.reason;
+    }
+
+    /** The same failure of a call that had made other changes before. */
+    NotDoneException after(final String earlier) {
+        return new NotDoneException(this, earlier);
+    }
+
     /** Why it was not done. */
     public Reason reason() {
         return reason;

@@ -4,100 +4,137 @@
  */
 package io.totemic.map;
 
-import io.totemic.map.ReplicatedMap.NotDone;
-import io.totemic.map.ReplicatedMap.Unmet;
-import io.totemic.map.ReplicatedMap.WriteReply;
-import io.totemic.map.ReplicatedMap.Written;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Stored;
 import io.totemic.protocol.Capability;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.Done;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * A write of this node that has not been answered yet.
  *
- * <p>An entry that is stored under the former bytes of its key keeps them, and so does a new one while a node of the
- * ring knows no others. Source: {@code docs/decisions/0060-values-and-keys.md}.
+ * <p>An entry keeps the spelling of its key, and a new one gets the spelling that the oldest build of the ring looks
+ * for. If a change relies on which spellings are stored, checks of that follow the changes as guards. A write whose
+ * guard fails has changed nothing, and is revised. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
  */
 final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResult> {
     private final EncodedWrites writes;
+    private final Hints hints;
     private final long limitBytes;
+    private final boolean isAdmitted;
     private final Consumer<Answer<MapResult>> client;
 
-    /** The changes that were sent with a guard since the last result: a repetition may get the answer to those. */
-    private final BitSet guarded = new BitSet(0);
+    // What was sent since the last result: a repetition may get the answer to any of it.
+    private boolean hadGuards;
 
-    OpenWrite(final EncodedWrites writes, final long limitBytes, final Consumer<Answer<MapResult>> client) {
+    /** The changes that count on an entry under the spelling that they have chosen. */
+    private final BitSet found = new BitSet(0);
+
+    OpenWrite(
+            final EncodedWrites writes,
+            final Hints hints,
+            final long limitBytes,
+            final boolean isAdmitted,
+            final Consumer<Answer<MapResult>> client) {
         this.writes = writes;
+        this.hints = hints;
         this.limitBytes = limitBytes;
+        this.isAdmitted = isAdmitted;
         this.client = client;
     }
 
     @Override
     public MapCommand command(final Observation<MapState> replica) {
-        final MapCommand.Write write = underStoredKeys(replica);
-        return replica.capabilities().has(Capability.KEPT_LIFETIMES)
-                ? write
-                : new MapCommand.Write(
-                        write.changes().stream()
-                                .map(replica.view().state()::withExplicitLifetime)
-                                .toList(),
-                        limitBytes);
+        final MapState state = replica.view().state();
+        final boolean keepsLifetimes = replica.capabilities().has(Capability.KEPT_LIFETIMES);
+        final List<Change> changes = new ArrayList<>(writes.changes().size());
+        final List<Change> guards = new ArrayList<>(0);
+        boolean areCanonical = hints.hasCanonicalKeys();
+        for (int i = 0; i < writes.changes().size(); i++) {
+            final EncodedKey key = writes.keys().get(i);
+            Change change = writes.changes().get(i);
+            if (!key.isPlainIn(state)) {
+                final int before = guards.size();
+                change = underStoredKey(change, key, replica, guards);
+                if (guards.size() > before && state.entries().containsKey(change.key())) {
+                    found.set(i);
+                }
+            }
+            areCanonical &= !key.isExact() && change.key().equals(key.bytes());
+            change = change.withSpareTicks(hints.spareTicks());
+            changes.add(keepsLifetimes ? change : state.withExplicitLifetime(change));
+        }
+        hadGuards |= changes.addAll(guards);
+        return new MapCommand.Write(changes, limitBytes, hints.withCanonicalKeys(areCanonical));
     }
 
-    private MapCommand.Write underStoredKeys(final Observation<MapState> replica) {
-        if (writes.formerKeys().isEmpty()) {
-            return new MapCommand.Write(writes.changes(), limitBytes);
-        }
-        final boolean isCanonical = replica.capabilities().has(Capability.CANONICAL_KEYS);
-        final List<Change> changes = new ArrayList<>(writes.changes());
-        writes.formerKeys().forEach((index, former) -> {
-            final Change change = changes.get(index);
-            final Bytes created = isCanonical ? change.key() : former;
-            final Bytes found = EntryCodec.present(replica.view().state(), change.key(), former)
-                    .orElse(created);
-            changes.set(
-                    index,
-                    new Change(
-                            found,
-                            change.condition(),
-                            change.action(),
-                            change.value(),
-                            change.ticks(),
-                            change.isOwned()));
-            if (!found.equals(created)) {
-                // If the entry is removed meanwhile, another node may create it under the other bytes.
-                changes.add(new Change(found, Condition.PRESENT, Change.Action.CHECK, null, Change.FOR_EVER, false));
-                guarded.set(index);
+    private static Change underStoredKey(
+            final Change change, final EncodedKey key, final Observation<MapState> replica, final List<Change> guards) {
+        final MapState state = replica.view().state();
+        final Bytes created = key.createdOn(replica.capabilities());
+        final List<Bytes> stored = key.storedIn(state);
+        if (stored.isEmpty()) {
+            if (!replica.capabilities().has(Capability.FIXED_KEYS) && !created.equals(key.bytes())) {
+                // An older build with other settings may be creating the entry under the canonical bytes.
+                guards.add(check(key.bytes(), null));
             }
-        });
-        return new MapCommand.Write(changes, limitBytes);
+            return change.withKey(created);
+        }
+        final Bytes target = targetAmong(stored, change, state);
+        if (stored.size() > 1) {
+            stored.forEach(each -> guards.add(check(each, state.entries().get(each))));
+        } else if (!target.equals(created)) {
+            // If the entry is removed meanwhile, another node may create it under the other bytes.
+            guards.add(Change.of(target, Condition.PRESENT, Change.Action.CHECK, null));
+        }
+        if (change.action() == Change.Action.REMOVE && change.condition().version() == null) {
+            stored.stream()
+                    .filter(each -> !each.equals(target))
+                    .forEach(each -> guards.add(Change.of(each, Condition.ANY, Change.Action.REMOVE, null)));
+        }
+        return change.withKey(target);
+    }
+
+    /** The latest entry of a key. Only a removal can name an earlier one, by its version. */
+    private static Bytes targetAmong(final List<Bytes> stored, final Change change, final MapState state) {
+        return stored.stream()
+                .filter(each -> change.action() == Change.Action.REMOVE
+                        && state.entries()
+                                .get(each)
+                                .version()
+                                .equals(change.condition().version()))
+                .findFirst()
+                .orElse(stored.get(0));
+    }
+
+    private static Change check(final Bytes key, final Stored current) {
+        return Change.of(key, Condition.ANY, Change.Action.CHECK, null).ifStill(current);
     }
 
     @Override
     public boolean isProvisional() {
-        return !guarded.isEmpty();
+        return hadGuards;
     }
 
     @Override
     public boolean needsRevision(final MapResult result) {
-        final boolean isGone = result instanceof MapResult.Unmet unmet
-                && unmet.current() == null
-                && (unmet.change() >= writes.changes().size() || guarded.get(unmet.change()));
-        guarded.clear();
-        return isGone;
+        final boolean isOutdated = result instanceof MapResult.Unmet unmet
+                && (unmet.change() >= writes.changes().size()
+                        || (unmet.current() == null && found.get(unmet.change())));
+        hadGuards = false;
+        found.clear();
+        return isOutdated;
     }
 
     @Override
@@ -106,28 +143,12 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
     }
 
     @Override
-    public void answer(final Answer<MapResult> answer) {
-        client.accept(answer);
+    public boolean isAdmitted() {
+        return isAdmitted;
     }
 
-    /** What the client is told of a result. Calls the codec. */
-    static <K, V> WriteReply<K, V> replyTo(
-            final List<K> keys, final Done<MapResult> done, final EntryCodec<K, V> codec, final long limitBytes) {
-        if (done.result() instanceof MapResult.Unmet unmet) {
-            final K key = keys.get(unmet.change());
-            try {
-                return new Unmet<>(key, Optional.ofNullable(unmet.current()).map(codec::entry));
-            } catch (final RuntimeException e) {
-                return new NotDone<>(
-                        Reason.REFUSED,
-                        "the condition for key " + key + " does not hold, and its entry cannot be read here: "
-                                + e.getMessage());
-            }
-        }
-        if (done.result() instanceof MapResult.Full full) {
-            return new NotDone<>(
-                    Reason.FULL, "the map would have " + full.bytes() + " bytes, its limit is " + limitBytes);
-        }
-        return new Written<>(((MapResult.Written) done.result()).version());
+    @Override
+    public void answer(final Answer<MapResult> answer) {
+        client.accept(answer);
     }
 }

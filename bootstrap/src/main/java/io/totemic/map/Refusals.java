@@ -5,12 +5,14 @@
 package io.totemic.map;
 
 import io.totemic.UnsendableMessageException;
+import io.totemic.calls.PendingCalls;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
+import java.util.function.Supplier;
 
 /** Says what it means for the client of a map that its replica has not done something. */
 final class Refusals {
@@ -28,6 +30,32 @@ final class Refusals {
         return answer instanceof ReplicatedStateMachine.Unknown<?> unknown
                 ? new NotDone<>(Reason.UNKNOWN, unknown.reason())
                 : new NotDone<>(Reason.NOT_QUORATE, "there is no quorum on this node");
+    }
+
+    static NotDoneException failure(final NotDone<?, ?> notDone) {
+        return new NotDoneException(notDone.reason(), notDone.explanation());
+    }
+
+    /** What a call fails with that the actor has not answered; {@code ifInterrupted} if the map stopped meanwhile. */
+    static <T> PendingCalls.Fallback<T> fallback(final Reason ifInterrupted) {
+        return (cause, explanation) -> {
+            throw new NotDoneException(
+                    switch (cause) {
+                        case FULL -> Reason.NOT_READY;
+                        case ENDED -> Reason.REFUSED;
+                        case INTERRUPTED -> ifInterrupted;
+                    },
+                    explanation);
+        };
+    }
+
+    /** Runs a codec, and refuses the call if it throws. */
+    static <T> T encoded(final Supplier<T> encode) {
+        try {
+            return encode.get();
+        } catch (final RuntimeException e) {
+            throw failure(of(e));
+        }
     }
 
     /** The reply if a codec has thrown. */

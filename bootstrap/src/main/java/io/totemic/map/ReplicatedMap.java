@@ -4,18 +4,23 @@
  */
 package io.totemic.map;
 
+import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.Reply;
 import io.totemic.calls.WholeSteps;
+import io.totemic.map.core.Change;
+import io.totemic.map.core.Claim;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,7 +66,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *
  * <p>All nodes keep all entries in memory, up to {@link MapSettings#withLimitBytes}. An operation that was not done
  * fails with {@link NotDoneException}, and its {@link Reason} says what that means. At most 32 768 calls or 16 MiB are
- * pending; further calls fail at once.
+ * pending; further futures fail at once, and the methods of {@link #asMap} wait.
  *
  * <p>Safe from any thread. Every future completes, on a thread that may block. One that is cancelled or timed out
  * withdraws its write, unless that has been sent.
@@ -99,16 +104,28 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
         }
     }
 
+    /** A caller gives up by completing {@code interest}, as in the next two messages. */
     record CallWrite<K, V>(
-            List<K> keys,
             Function<EntryCodec<K, V>, EncodedWrites> writes,
-            Reply<?> reply,
-            Consumer<Supplier<WriteReply<K, V>>> client)
+            boolean isBlocking,
+            Reply<?> interest,
+            Consumer<WriteOutcome> client)
             implements Command<K, V> {}
 
-    record Withdraw<K, V>(long number) implements Command<K, V> {}
+    record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
+            implements Command<K, V> {}
 
-    record CallRead<K, V>(boolean isOrdered, Consumer<ReadReply<K, V>> client) implements Command<K, V> {}
+    record CallUpdate<K, V>(Supplier<EncodedKey> key, Reply<?> interest, Update<?> update) implements Command<K, V> {}
+
+    record Decided<K, V>(Update<?> update, long number, Change change) implements Command<K, V> {}
+
+    record Withdraw<K, V>(Runnable expiry) implements Command<K, V> {}
+
+    record UpdateDue<K, V>(Patience.Due due) implements Command<K, V> {}
+
+    record GateDue<K, V>(Patience.Due due, boolean isFinal) implements Command<K, V> {}
+
+    record TurnOver<K, V>(Claim claim) implements Command<K, V> {}
 
     record Attach<K, V>(MapCalls<K, V> handle) implements Command<K, V> {}
 
@@ -133,7 +150,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     record ReadDue<K, V>(Patience.Due due) implements Command<K, V> {}
 
-    record TickDue<K, V>(long number) implements Command<K, V> {}
+    record TickDue<K, V>() implements Command<K, V> {}
 
     record WatcherEnded<K, V>(ActorRef<Event<K, V>> watcher) implements Command<K, V> {}
 
@@ -187,10 +204,13 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     private final ActorRef<Command<K, V>> actor;
     private final MapCalls<K, V> calls;
 
-    private ReplicatedMap(final ActorRef<Command<K, V>> actor, final EntryCodec<K, V> codec, final Runnable onClose) {
+    private ReplicatedMap(
+            final ActorRef<Command<K, V>> actor,
+            final EntryCodec<K, V> codec,
+            final Duration timeout,
+            final Runnable onClose) {
         this.actor = actor;
-
-        calls = new MapCalls<>(actor, codec, onClose);
+        calls = new MapCalls<>(actor, codec, timeout, onClose);
         calls.pending().connect(actor, new Attach<>(calls), MapCalls.STOPPED);
     }
 
@@ -198,6 +218,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * Opens the map of this name on this node. Open it once, and on each node.
      *
      * @throws IllegalArgumentException if the name has more than 116 bytes
+     * @throws IllegalStateException if the map is durable, and is open on this node already
      */
     public static <K, V> ReplicatedMap<K, V> open(
             final Totemic totemic, final String name, final MapSettings<K, V> settings) {
@@ -208,11 +229,18 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     public static <K, V> ReplicatedMap<K, V> open(
             final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
         final EntryCodec<K, V> codec = settings.codec(totemic);
-        final Runnable onClose = totemic.replicas().expect(GROUP_PREFIX + Objects.requireNonNull(name, "name"));
-        return new ReplicatedMap<>(
-                totemic.spawn(create(totemic, name, settings, codec), "totemic-map", ReplicaDispatcher.PROPS),
-                codec,
-                onClose);
+        final String group = GROUP_PREFIX + Objects.requireNonNull(name, "name");
+        final Replicas replicas = totemic.replicas();
+        final Supplier<ReplicatedMap<K, V>> opener = () -> {
+            final Runnable unexpect = replicas.expect(group);
+            final ActorRef<Command<K, V>> actor =
+                    totemic.spawn(create(totemic, name, settings, codec), "totemic-map", ReplicaDispatcher.PROPS);
+            return new ReplicatedMap<>(actor, codec, settings.patience(), () -> {
+                replicas.onClosing(actor.path());
+                unexpect.run();
+            });
+        };
+        return settings.isDurable() ? replicas.openers().open(group, opener, ReplicatedMap::isClosed) : opener.get();
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */
@@ -233,13 +261,13 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * ones use {@link #of(ActorRef, TotemicNode, MapSettings)}.
      */
     public static <K, V> ReplicatedMap<K, V> of(final ActorRef<Command<K, V>> actor) {
-        return new ReplicatedMap<>(actor, null, () -> {});
+        return new ReplicatedMap<>(actor, null, MapSettings.PATIENCE, () -> {});
     }
 
     /** The same, with the node and the settings of that actor. */
     public static <K, V> ReplicatedMap<K, V> of(
             final ActorRef<Command<K, V>> actor, final TotemicNode node, final MapSettings<K, V> settings) {
-        return new ReplicatedMap<>(actor, settings.codec(node), () -> {});
+        return new ReplicatedMap<>(actor, settings.codec(node), settings.patience(), () -> {});
     }
 
     /** The actor, for {@link Command}s. */
@@ -270,7 +298,8 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     /** Writes an entry with this lifetime. Completes with its version. */
     public CompletionStage<Place> put(final K key, final V value, final Lifetime lifetime) {
         return calls.write(
-                List.of(Write.put(key, value).lasting(lifetime)), reply -> ((Written<K, V>) reply).version());
+                List.of(Write.put(key, value).lasting(lifetime)),
+                outcome -> ((MapResult.Written) outcome.orThrow()).version());
     }
 
     /** Writes an entry if there is none. Completes with the entry that is there; empty if this one was written. */
@@ -280,9 +309,15 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     /** The same, with a lifetime for the new entry. */
     public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value, final Lifetime lifetime) {
-        return calls.write(
-                List.of(Write.put(key, value).ifAbsent().lasting(lifetime)),
-                reply -> reply instanceof Unmet<K, V> unmet ? unmet.current() : Optional.empty());
+        final List<Write<K, V>> writes =
+                List.of(Write.put(key, value).ifAbsent().lasting(lifetime));
+        return calls.write(writes, outcome -> {
+            final WriteReply<K, V> reply = outcome.reply(writes, calls.codec());
+            if (reply instanceof NotDone<K, V> notDone) {
+                throw Refusals.failure(notDone);
+            }
+            return reply instanceof Unmet<K, V> unmet ? unmet.current() : Optional.empty();
+        });
     }
 
     /**
@@ -295,7 +330,8 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     /**
      * Replaces the value by a function of it, which receives nothing if there is no entry. If others write the entry at
-     * the same time, the function is called again with what they have written. Completes with the new entry.
+     * the same time, the function is called again with what they have written. Completes with the new entry. The
+     * functions for one key run one after the other on this node, and other writers give way to one that keeps losing.
      *
      * <p>This is a read followed by a write, so a later write of the same thread may be made first.
      */
@@ -325,9 +361,33 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * empty if a condition does not hold.
      */
     public CompletionStage<Optional<Place>> write(final List<Write<K, V>> writes) {
+        return calls.write(writes, outcome -> versionOf(outcome.orThrow()));
+    }
+
+    /**
+     * Like {@link #write}, but waits for the answer as the methods of {@link #asMap} do.
+     *
+     * @param timeout ends the call earlier than the timeout of the map
+     * @throws NotDoneException if it was not done, or may not have been
+     */
+    public Optional<Place> writeAndWait(final List<Write<K, V>> writes, final Duration timeout) {
+        final List<Write<K, V>> copy = List.copyOf(writes);
+        final BlockingCall<K, V> call = new BlockingCall<>(calls, Patience.checked(timeout));
+        final EntryCodec<K, V> codec = call.codec();
+        return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
+    }
+
+    private static Optional<Place> versionOf(final MapResult result) {
+        return result instanceof MapResult.Written written ? Optional.of(written.version()) : Optional.empty();
+    }
+
+    /** The {@code put} of {@link #asMap} without a waiting thread, for simulations. Empty if there was no entry. */
+    @InternalApi
+    public CompletionStage<Optional<V>> getAndPut(final K key, final V value) {
+        final List<Write<K, V>> writes = List.of(Write.put(key, value));
         return calls.write(
-                writes,
-                reply -> reply instanceof Written<K, V> written ? Optional.of(written.version()) : Optional.empty());
+                known -> known.encode(writes).wantingFormer(),
+                outcome -> Optional.ofNullable(calls.codec().formerValue(BlockingCall.formerOf(outcome.orThrow()))));
     }
 
     /** Notifies the watcher of the map and its changes until the watcher stops. */
@@ -340,8 +400,8 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * thread that may block, and only while the map serves. A slow listener skips to the latest entry.
      */
     public Subscription watch(final K key, final Consumer<Optional<Entry<V>>> listener) {
-        return calls.listen(EntryListener.ofKey(
-                calls.encoded(Objects.requireNonNull(key, "key")), Objects.requireNonNull(listener, "listener")));
+        return calls.listeners()
+                .watch(calls.encoded(Objects.requireNonNull(key, "key")), Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -350,16 +410,20 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * @throws IllegalArgumentException unless keys are strings
      */
     public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
-        return calls.listen(EntryListener.ofPrefix(prefix, Objects.requireNonNull(listener, "listener")));
+        return calls.listeners().watchPrefix(prefix, Objects.requireNonNull(listener, "listener"));
     }
 
     /**
      * This map as one of the JDK, whose methods wait for the cluster. Those for one key are linearizable; an iterator
      * shows one moment. They throw {@link NotDoneException}, with {@link Reason#UNKNOWN} if the thread is interrupted.
      * What they write has no lifetime.
+     *
+     * <p>Each call ends within the timeout of the map. It needs no thread for callbacks, and waits for room if too many
+     * calls are pending. A value is decoded only where the caller receives it: {@code put} and {@code remove} make
+     * their change, and then throw {@link io.totemic.UnreadableMessageException} if they cannot read the former value.
      */
     public ConcurrentMap<K, V> asMap() {
-        return new BlockingMap<>(this, calls);
+        return new BlockingMap<>(calls);
     }
 
     /** Whether this was closed or destroyed, or its actor has stopped. */

@@ -23,6 +23,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -65,15 +66,18 @@ final class SharedReads<K, V> {
         this.self = self;
     }
 
-    void add(final boolean isOrdered, final Consumer<ReadReply<K, V>> reader) {
-        if (readers.size() >= PendingCalls.CALLS_MAX) {
-            reader.accept(new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY));
-            return;
-        }
+    /** Whether as many reads wait as a caller may have pending. */
+    boolean isFull() {
+        return readers.size() >= PendingCalls.CALLS_MAX;
+    }
+
+    /** Returns the number of the read. */
+    long add(final boolean isOrdered, final Consumer<ReadReply<K, V>> reader) {
         readers.put(++lastNumber, reader);
         lastOrdered = isOrdered ? lastNumber : lastOrdered;
         patience.onCall();
         askSoon();
+        return lastNumber;
     }
 
     /** After the reads that are in the mailbox now. */
@@ -125,15 +129,20 @@ final class SharedReads<K, V> {
 
     /** Answers all clients when the map stops. */
     void giveUp(final String reason) {
-        readers.values().forEach(reader -> reader.accept(new NotDone<>(Reason.NOT_READY, reason)));
-        readers.clear();
+        while (!readers.isEmpty()) {
+            readers.pollFirstEntry().getValue().accept(new NotDone<>(Reason.NOT_READY, reason));
+        }
     }
 
     void onDue(final Patience.Due due, final Role role) {
-        final List<Long> over = patience.onDue(due);
-        if (!over.isEmpty()) {
+        expire(patience.onDue(due), role);
+    }
+
+    /** The patience for these reads is over, unless they are answered. */
+    void expire(final List<Long> over, final Role role) {
+        if (over.stream().anyMatch(readers::containsKey)) {
             final NotDone<K, V> reply = Refusals.of(replica.obstacle(), role);
-            over.forEach(number -> readers.remove(number).accept(reply));
+            over.stream().map(readers::remove).filter(Objects::nonNull).forEach(reader -> reader.accept(reply));
         }
     }
 

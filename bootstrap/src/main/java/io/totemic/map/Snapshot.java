@@ -9,10 +9,13 @@ import io.totemic.map.core.MapState;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -47,7 +50,17 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
         return codec == null ? Optional.empty() : find(codec.key(key));
     }
 
-    Optional<Entry<V>> find(final EntryCodec.Key key) {
+    /** Whether there is an entry under this key. Decodes no value. */
+    public boolean containsKey(final K key) {
+        return codec != null && codec.key(key).in(state).isPresent();
+    }
+
+    /** A copy of all keys, in the order of their encoded forms. Decodes no value. */
+    public List<K> keys() {
+        return state.entries().keySet().stream().map(this::keyOf).toList();
+    }
+
+    Optional<Entry<V>> find(final EncodedKey key) {
         return key.in(state).map(codec::entry);
     }
 
@@ -61,10 +74,10 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
         state.entries().forEach((key, stored) -> action.accept(codec.key(key), codec.entry(stored)));
     }
 
-    /** A copy of all entries, in the order of the encoded keys. */
+    /** A copy of all entries, in the order of the encoded keys. Of two entries with equal keys it has the later one. */
     public Map<K, Entry<V>> toMap() {
         final Map<K, Entry<V>> entries = new LinkedHashMap<>();
-        forEach(entries::put);
+        forEach((key, entry) -> entries.merge(key, entry, BinaryOperator.maxBy(Comparator.comparing(Entry::version))));
         return entries;
     }
 
@@ -92,7 +105,8 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
         if (codec == null) {
             return Stream.empty();
         }
-        final Predicate<Bytes> matches = key -> textOf(keyOf(key)).startsWith(text);
+        final Predicate<Bytes> matches =
+                key -> textAt(key).filter(found -> found.startsWith(text)).isPresent();
         // Pekko writes a string as a fixed header and UTF-8, so those with one prefix are neighbours.
         return codec.keys() instanceof SerializedPayloads<K>
                 ? state.entries().tailMap(codec.key(prefix).bytes()).keySet().stream()
@@ -100,12 +114,17 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
                 : state.entries().keySet().stream().filter(matches);
     }
 
+    /** Empty unless this node reads the key as a string. */
+    Optional<String> textAt(final Bytes key) {
+        return codec.readableKey(key).filter(String.class::isInstance).map(String.class::cast);
+    }
+
     K keyOf(final Bytes key) {
         return codec.key(key);
     }
 
     Optional<Entry<V>> entryAt(final Bytes key) {
-        return find(new EntryCodec.Key(key, null));
+        return find(EncodedKey.exactly(key));
     }
 
     /** Number of entries. */

@@ -72,6 +72,11 @@ public final class Repeater<S, C, R, M> {
             return 0;
         }
 
+        /** Whether something else bounds the number and size of such requests, so that none must be refused. */
+        default boolean isAdmitted() {
+            return false;
+        }
+
         /** Whether the last command may turn out to need a revision, so that later ones must wait for it. */
         default boolean isProvisional() {
             return false;
@@ -203,7 +208,8 @@ public final class Repeater<S, C, R, M> {
         lastNumber++;
         if (!ended.isEmpty()) {
             request.answer(new Refused<>(ended));
-        } else if (calls.size() >= PendingCalls.CALLS_MAX || bytes >= PendingCalls.BYTES_MAX) {
+        } else if (!request.isAdmitted()
+                && (calls.size() >= PendingCalls.CALLS_MAX || bytes >= PendingCalls.BYTES_MAX)) {
             request.answer(new TryAgain<>(PendingCalls.TOO_MANY));
         } else {
             calls.put(lastNumber, new Call(request));
@@ -222,6 +228,13 @@ public final class Repeater<S, C, R, M> {
     public void withdraw(final long number) {
         if (calls.containsKey(number)) {
             giveUp(number, new TryAgain<>("it was withdrawn"), new Unknown<>("it was withdrawn"));
+        }
+    }
+
+    /** The patience for this command is over, because its call has spent time elsewhere. */
+    public void expire(final long number) {
+        if (calls.containsKey(number)) {
+            onPatienceOver(List.of(number));
         }
     }
 
@@ -423,7 +436,10 @@ public final class Repeater<S, C, R, M> {
 
     private void giveUp(final long number, final Answer<R> ifNotExecuted, final Answer<R> otherwise) {
         final Call call = calls.get(number);
-        finish(number, call.mayBeExecuted || call.isInFlight ? otherwise : ifNotExecuted);
+        // The client of an earlier command may have withdrawn this one.
+        if (call != null) {
+            finish(number, call.mayBeExecuted || call.isInFlight ? otherwise : ifNotExecuted);
+        }
     }
 
     private void finish(final long number, final Answer<R> answer) {

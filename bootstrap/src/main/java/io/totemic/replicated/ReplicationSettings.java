@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
+import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 
@@ -133,7 +134,8 @@ public record ReplicationSettings<S, C>(
     }
 
     /** A copy for other commands and states. */
-    <T, D> ReplicationSettings<T, D> with(final PayloadCodec<D> newCommands, final PayloadCodec<T> newStates) {
+    @InternalApi
+    public <T, D> ReplicationSettings<T, D> with(final PayloadCodec<D> newCommands, final PayloadCodec<T> newStates) {
         return new ReplicationSettings<>(
                 newCommands,
                 newStates,

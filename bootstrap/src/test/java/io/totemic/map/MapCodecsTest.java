@@ -12,6 +12,7 @@ import io.totemic.UnreadableMessageException;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
@@ -47,6 +48,8 @@ final class MapCodecsTest {
 
     private static final List<MapResult> RESULTS = List.of(
             new MapResult.Written(VERSION),
+            new MapResult.Written(VERSION, true, null),
+            new MapResult.Written(VERSION, true, STORED),
             new MapResult.Unmet(1, null),
             new MapResult.Unmet(2, STORED),
             new MapResult.Full(11),
@@ -62,6 +65,22 @@ final class MapCodecsTest {
         COMMANDS.forEach(command -> assertRead(MapCodecs.COMMANDS, command));
         RESULTS.forEach(result -> assertRead(MapCodecs.RESULTS, result));
         STATES.forEach(state -> assertRead(MapCodecs.STATES, state));
+    }
+
+    /** Older builds stop reading where the changes of a write end, and after the version in its result. */
+    @Test
+    void shouldOnlyAppendToWhatOlderBuildsRead() {
+        final MapCommand.Write plain = (MapCommand.Write) COMMANDS.get(2);
+        for (final Hints hints : List.of(
+                new Hints(true, false, 0, null),
+                new Hints(false, true, 255, null),
+                new Hints(false, false, 0, new Hints.Turn(1L << 40, 1_000)))) {
+            final MapCommand hinted = new MapCommand.Write(plain.changes(), plain.limitBytes(), hints);
+            assertRead(MapCodecs.COMMANDS, hinted);
+            assertThat(MapCodecs.COMMANDS.encode(hinted)).startsWith(MapCodecs.COMMANDS.encode(plain));
+        }
+        assertThat(MapCodecs.RESULTS.encode(new MapResult.Written(VERSION, true, STORED)))
+                .startsWith(MapCodecs.RESULTS.encode(new MapResult.Written(VERSION)));
     }
 
     private static <T> void assertRead(final PayloadCodec<T> codec, final T message) {

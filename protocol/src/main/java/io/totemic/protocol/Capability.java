@@ -83,7 +83,11 @@ public enum Capability {
      * Nodes find out by beacons which of them holds up the ring, and leave that node out. The tokens of a node that has
      * set {@code totemic.silence} are no promises.
      */
-    BEACONS(21);
+    BEACONS(21),
+    /** Writers of a map give way to a function that has lost against them. */
+    TURNS_AT_KEYS(22),
+    /** Maps spell their keys without the mapper settings of the application, and find all other spellings. */
+    FIXED_KEYS(23);
 
     private final int number;
 

@@ -5,6 +5,7 @@
 package io.totemic.simulation;
 
 import com.typesafe.config.Config;
+import io.totemic.calls.SchedulerClock;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;
@@ -14,7 +15,7 @@ import scala.concurrent.duration.FiniteDuration;
 
 /** Pekko's timers in virtual time. Pekko instantiates this class by its name. */
 @SuppressWarnings("deprecation") // Pekko still requires the deprecated one of its two periodic methods
-public final class SimulatedScheduler extends AbstractScheduler {
+public final class SimulatedScheduler extends AbstractScheduler implements SchedulerClock {
 
     private final SimulatedScheduling scheduling;
 
@@ -41,6 +42,11 @@ public final class SimulatedScheduler extends AbstractScheduler {
         final Repeated once = new Repeated(0, runnable, executor);
         once.next(delay.toNanos());
         return once;
+    }
+
+    @Override
+    public long nowNs() {
+        return scheduling.nowNs();
     }
 
     @Override

@@ -15,7 +15,12 @@ public sealed interface MapCommand {
      * @param limitBytes the map may not grow beyond it. It is part of the command so that replicas with different
      *     settings, as in a rolling update, decide the same
      */
-    record Write(List<Change> changes, long limitBytes) implements MapCommand {}
+    record Write(List<Change> changes, long limitBytes, Hints hints) implements MapCommand {
+        /** Without hints. */
+        public Write(final List<Change> changes, final long limitBytes) {
+            this(changes, limitBytes, Hints.NONE);
+        }
+    }
 
     /**
      * Some time has passed since the previous tick.

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.UnaryOperator;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -20,15 +21,14 @@ import org.pcollections.TreePSet;
  * The entries of a map, and its time, which is a number of ticks. Immutable: a change copies only the path to its
  * entry.
  *
- * <p>An entry that is to live for n ticks is removed by the tick n + 1 after the one in which it was written. Since
- * replicas send a tick only when a full period has passed since they received the previous one, it lives for at least n
- * periods.
+ * <p>An entry that is to live for n ticks is removed by the tick n + 1 after the one in which it was written. Replicas
+ * propose ticks at such a {@link Pace} that it lives for at least n periods.
  */
 public final class MapState {
 
     /** A map without entries, before the first tick. */
     public static final MapState EMPTY =
-            new MapState(TreePMap.empty(), TreePSet.empty(), TreePSet.empty(), 0, 0, RecentKeys.NONE);
+            new MapState(TreePMap.empty(), TreePSet.empty(), TreePSet.empty(), 0, 0, Notes.of(Spellings.NONE));
 
     /**
      * What an entry counts beside its key and value: about the memory that it needs. All builds must have the same
@@ -54,7 +54,7 @@ public final class MapState {
     private final TreePSet<Bytes> owned;
     private final long bytes;
     private final long tick;
-    private final RecentKeys recent;
+    private final Notes notes;
 
     private MapState(
             final TreePMap<Bytes, Stored> entries,
@@ -62,13 +62,13 @@ public final class MapState {
             final TreePSet<Bytes> owned,
             final long bytes,
             final long tick,
-            final RecentKeys recent) {
+            final Notes notes) {
         this.entries = entries;
         this.endings = endings;
         this.owned = owned;
         this.bytes = bytes;
         this.tick = tick;
-        this.recent = recent;
+        this.notes = notes;
     }
 
     /** The state that has these entries at this tick. */
@@ -86,7 +86,24 @@ public final class MapState {
                 owned = owned.plus(entry.getKey());
             }
         }
-        return new MapState(TreePMap.fromSortedMap(entries), endings, owned, bytes, tick, RecentKeys.NONE);
+        return new MapState(TreePMap.fromSortedMap(entries), endings, owned, bytes, tick, EMPTY.notes);
+    }
+
+    /**
+     * The same entries, with an index of the keys that are not spelled as this build spells them.
+     *
+     * @param respell gives the canonical bytes of a stored key, and must not throw
+     */
+    public MapState indexedBy(final UnaryOperator<Bytes> respell) {
+        Spellings index = Spellings.of(respell);
+        for (final Bytes key : entries.keySet()) {
+            index = index.plus(key, false, entries);
+        }
+        return with(Notes.of(index));
+    }
+
+    private MapState with(final Notes newNotes) {
+        return new MapState(entries, endings, owned, bytes, tick, newNotes);
     }
 
     private static long bytesOf(final Bytes key, final Stored stored) {
@@ -123,7 +140,21 @@ public final class MapState {
      * was too many changes ago.
      */
     public Optional<SortedSet<Bytes>> changedSince(final MapState earlier) {
-        return recent.since(earlier.recent).map(keys -> keys);
+        return notes.recent().since(earlier.notes.recent()).map(keys -> keys);
+    }
+
+    /** The keys that have another spelling; none unless {@link #indexedBy} was called. */
+    public Spellings spellings() {
+        return notes.spellings();
+    }
+
+    /** The functions that have asked other writers to give way, oldest first. */
+    public List<Claim> claims() {
+        return notes.claims();
+    }
+
+    Starts starts() {
+        return notes.starts();
     }
 
     /**
@@ -145,39 +176,42 @@ public final class MapState {
         }
         MapState next = this;
         for (final Change change : changes) {
-            next = next.with(change, writer, version);
+            next = next.with(change, writer, version, write.hints().hasCanonicalKeys());
         }
         // A map that is too large already may shrink.
-        return next.bytes > write.limitBytes() && next.bytes > bytes
-                ? new Outcome(this, new MapResult.Full(next.bytes))
-                : new Outcome(next, new MapResult.Written(version));
+        if (next.bytes > write.limitBytes() && next.bytes > bytes) {
+            return new Outcome(this, new MapResult.Full(next.bytes));
+        }
+        return new Outcome(
+                next.with(next.notes.afterWrite(write, writer, version, tick)),
+                write.hints().wantsFormer() && !changes.isEmpty()
+                        ? new MapResult.Written(
+                                version, true, entries.get(changes.get(0).key()))
+                        : new MapResult.Written(version));
     }
 
-    private MapState with(final Change change, final GroupMember writer, final Place version) {
+    private MapState with(
+            final Change change, final GroupMember writer, final Place version, final boolean isCanonical) {
         final Stored before = entries.get(change.key());
         final long endsAtTick = change.ticks() == Change.FOR_EVER ? Stored.NEVER : tick + change.ticks() + 1;
         final GroupMember owner = change.isOwned() ? writer : null;
-        return switch (change.action()) {
-            case PUT -> replace(change.key(), before, new Stored(change.value(), version, endsAtTick, owner));
-            case PUT_KEEPING_LIFETIME ->
-                replace(
-                        change.key(),
-                        before,
+        final Stored after =
+                switch (change.action()) {
+                    case PUT -> new Stored(change.value(), version, endsAtTick, owner);
+                    case PUT_KEEPING_LIFETIME ->
                         before == null
                                 ? new Stored(change.value(), version, endsAtTick, owner)
-                                : new Stored(change.value(), version, before.endsAtTick(), before.owner()));
-            case REMOVE -> replace(change.key(), before, null);
-            case TOUCH ->
-                before == null
-                        ? this
-                        : replace(
-                                change.key(), before, new Stored(before.value(), before.version(), endsAtTick, owner));
-            case CHECK -> this;
-        };
+                                : new Stored(change.value(), version, before.endsAtTick(), before.owner());
+                    case REMOVE -> null;
+                    case TOUCH ->
+                        before == null ? null : new Stored(before.value(), before.version(), endsAtTick, owner);
+                    case CHECK -> before;
+                };
+        return change.action() == Change.Action.CHECK ? this : replace(change.key(), before, after, isCanonical);
     }
 
     /** The state with {@code after} instead of {@code before}; null stands for no entry. */
-    private MapState replace(final Bytes key, final Stored before, final Stored after) {
+    private MapState replace(final Bytes key, final Stored before, final Stored after, final boolean isCanonical) {
         if (before == null && after == null) {
             return this;
         }
@@ -196,13 +230,15 @@ public final class MapState {
         }
         final boolean isVisible =
                 before == null || after == null || !before.version().equals(after.version());
+        final TreePMap<Bytes, Stored> newEntries = after == null ? entries.minus(key) : entries.plus(key, after);
+        Spellings index = notes.spellings();
+        if (before == null) {
+            index = index.plus(key, isCanonical, newEntries);
+        } else if (after == null) {
+            index = index.minus(key, newEntries);
+        }
         return new MapState(
-                after == null ? entries.minus(key) : entries.plus(key, after),
-                newEndings,
-                newOwned,
-                newBytes,
-                tick,
-                isVisible ? recent.plus(key) : recent);
+                newEntries, newEndings, newOwned, newBytes, tick, isVisible ? notes.afterChange(key, index) : notes);
     }
 
     private static boolean isTimed(final Stored stored) {
@@ -233,21 +269,21 @@ public final class MapState {
         if (next.number() != tick + 1) {
             return new Outcome(this, new MapResult.Ticked(false));
         }
-        MapState left = new MapState(entries, endings, owned, bytes, next.number(), recent);
+        MapState left = new MapState(entries, endings, owned, bytes, next.number(), notes.atTick(next.number()));
         while (!left.endings.isEmpty() && left.endings.first().tick() <= next.number()) {
             final Bytes key = left.endings.first().key();
-            left = left.replace(key, left.entries.get(key), null);
+            left = left.replace(key, left.entries.get(key), null, false);
         }
         return new Outcome(left, new MapResult.Ticked(true));
     }
 
-    /** Removes the entries that belong to replicas other than these. */
+    /** Removes the entries that belong to replicas other than these, and all claims. */
     public MapState retain(final SortedSet<GroupMember> stayed) {
-        MapState left = this;
+        MapState left = with(notes.withoutClaims());
         for (final Bytes key : owned) {
             final Stored stored = entries.get(key);
             if (!stayed.contains(stored.owner())) {
-                left = left.replace(key, stored, null);
+                left = left.replace(key, stored, null, false);
             }
         }
         return left;

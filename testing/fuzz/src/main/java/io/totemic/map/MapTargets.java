@@ -10,6 +10,7 @@ import io.totemic.fuzz.FuzzTarget;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
@@ -26,7 +27,7 @@ public final class MapTargets {
     private static final GroupMember WRITER = new GroupMember(NodeId.of(2), 1);
     private static final Place VERSION = new Place(4, 7);
     private static final Place PLACE = new Place(4, 8);
-    private static final MapMachine MACHINE = new MapMachine(key -> key, stored -> stored);
+    private static final MapMachine MACHINE = new MapMachine(MapState.EMPTY, key -> key, stored -> stored);
 
     private static final MapCommand.Write FIRST = new MapCommand.Write(
             List.of(
@@ -41,15 +42,25 @@ public final class MapTargets {
                     new Change(bytes(3), Condition.ABSENT, Change.Action.CHECK, null, Change.FOR_EVER, false)),
             MapSettings.LIMIT_BYTES);
 
-    private static final MapState STATE =
-            MapState.EMPTY.write(FIRST, WRITER, VERSION).state();
+    private static final MapCommand.Write HINTED = new MapCommand.Write(
+            FIRST.changes().subList(1, 2),
+            MapSettings.LIMIT_BYTES,
+            new Hints(true, false, 1, new Hints.Turn(3, 1_000)));
+
+    /** In this map, keys that begin with the same byte are equal. */
+    private static final MapState STATE = MapState.EMPTY
+            .indexedBy(key -> key.length() == 0 ? key : bytes(key.content()[0]))
+            .write(FIRST, WRITER, VERSION)
+            .state();
 
     private MapTargets() {}
 
     /** Writes and ticks. */
     public static FuzzTarget commands() {
         return new CodecTarget<>(
-                MapCodecs.COMMANDS, List.of(FIRST, SECOND, new MapCommand.Tick(1)), command -> apply(STATE, command));
+                MapCodecs.COMMANDS,
+                List.of(FIRST, SECOND, new MapCommand.Tick(1), HINTED),
+                command -> apply(STATE, command));
     }
 
     /** The results that are sent with a state, for writes that may be repeated. */
@@ -60,7 +71,8 @@ public final class MapTargets {
                         new MapResult.Written(VERSION),
                         new MapResult.Unmet(1, STATE.entries().get(bytes(2))),
                         new MapResult.Full(1_000),
-                        new MapResult.Ticked(true)),
+                        new MapResult.Ticked(true),
+                        new MapResult.Written(VERSION, true, STATE.entries().get(bytes(2)))),
                 result -> {});
     }
 

@@ -23,8 +23,8 @@ final class CatchUps {
     /** One history in this many has nodes of a build without the later capabilities of replicas. */
     private static final int MIXED_BUILDS = 4;
 
-    private static final Capabilities EARLIER =
-            Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LOG_TAILS.number()));
+    private static final Capabilities EARLIER = Capabilities.OWN.minus(
+            Capabilities.NONE.plus(Capability.LOG_TAILS.number()).plus(Capability.TURNS_AT_KEYS.number()));
 
     private final Set<Replicas.CaughtUp> counted = Collections.newSetFromMap(new IdentityHashMap<>());
     private final SimulatedCluster cluster;

@@ -21,6 +21,10 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
 
     enum Kind {
         PUT,
+        /** A put that returns the former value. */
+        SWAP,
+        /** Writes by a function. Returns the value that the function has seen last. */
+        UPDATE,
         /** Returns the value that is there; 0 if the new one was written. */
         PUT_IF_ABSENT,
         /** Returns whether the entry had the expected version. */
@@ -48,7 +52,7 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
             }
             final List<Long> next = new ArrayList<>(state);
             switch (act.kind) {
-                case PUT, PUT_IF_ABSENT, REPLACE -> next.set(act.key, act.value);
+                case PUT, SWAP, UPDATE, PUT_IF_ABSENT, REPLACE -> next.set(act.key, act.value);
                 case REMOVE -> next.set(act.key, 0L);
                 case MOVE -> {
                     next.set(act.key, 0L);
@@ -65,7 +69,7 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
         public Object output(final List<Long> state, final SharedMapAct act) {
             return switch (act.kind) {
                 case PUT, REPLACE, REMOVE, MOVE -> act.isDoneIn(state);
-                case PUT_IF_ABSENT, GET -> state.get(act.key);
+                case SWAP, UPDATE, PUT_IF_ABSENT, GET -> state.get(act.key);
                 case READ -> state;
             };
         }
@@ -74,7 +78,7 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
     private boolean isDoneIn(final List<Long> state) {
         final long current = state.get(key);
         return switch (kind) {
-            case PUT, GET, READ -> true;
+            case PUT, SWAP, UPDATE, GET, READ -> true;
             case PUT_IF_ABSENT -> current == 0;
             case REPLACE -> current != 0 && current == expected;
             case REMOVE -> current != 0;

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -34,7 +36,13 @@ final class SharedMapClient extends AbstractBehavior<Object> {
     private static final int TIMED = 10;
     private static final int ACCOMPANIED = 8;
 
+    private static final int RUSH_EVERY_MS = 3_000;
+    private static final int RUSH_MS = 60;
+    private static final int COUNTS_AT_ONCE = 3;
+
     private record Next() {}
+
+    private record Counted(Entry<Long> entry, int attempts) {}
 
     private record Answered(SharedMapHistory.Call call, Object output, Throwable failure) {}
 
@@ -86,6 +94,10 @@ final class SharedMapClient extends AbstractBehavior<Object> {
                     history.timedWritten(written.key, written.called, written.version);
                     return this;
                 })
+                .onMessage(Counted.class, counted -> {
+                    history.counted(counted.entry, counted.attempts);
+                    return this;
+                })
                 .onMessage(Event.class, event -> {
                     if (event instanceof Whole<?, ?> whole) {
                         history.whole(node, numbers(whole.map()));
@@ -113,6 +125,9 @@ final class SharedMapClient extends AbstractBehavior<Object> {
                     new Next(), Duration.ofMillis(history.random().nextInt(ACCOMPANIED)));
             return this;
         }
+        if (history.now().toMillis() % RUSH_EVERY_MS < RUSH_MS) {
+            count();
+        }
         if (history.random().nextInt(TIMED) == 0) {
             final String key = history.nextTimedKey();
             final Duration called = history.now();
@@ -126,11 +141,37 @@ final class SharedMapClient extends AbstractBehavior<Object> {
         return this;
     }
 
+    /** All clients do this at about the same time, so that their functions must claim the key. */
+    private void count() {
+        for (int i = 0; i < COUNTS_AT_ONCE; i++) {
+            final AtomicInteger attempts = new AtomicInteger();
+            getContext()
+                    .pipeToSelf(
+                            map.update(SharedMapHistory.COUNTER, count -> {
+                                attempts.incrementAndGet();
+                                return count.orElse(0L) + 1;
+                            }),
+                            (entry, failure) -> new Counted(entry, attempts.get()));
+        }
+    }
+
     private CompletionStage<Object> outputOf(final SharedMapAct act) {
         final String key = String.valueOf(act.key());
         final Place expected = history.versionOf(act.expected());
         return switch (act.kind()) {
             case PUT -> map.put(key, act.value()).thenApply(version -> written(act, Optional.of(version)));
+            case SWAP -> map.getAndPut(key, act.value()).thenApply(former -> former.orElse(0L));
+            case UPDATE -> {
+                final AtomicLong seen = new AtomicLong();
+                yield map.update(key, before -> {
+                            seen.set(before.orElse(0L));
+                            return act.value();
+                        })
+                        .thenApply(entry -> {
+                            history.known(act.value(), entry.version());
+                            return seen.get();
+                        });
+            }
             case PUT_IF_ABSENT -> map.putIfAbsent(key, act.value()).thenApply(this::valueOf);
             case REPLACE -> map.replace(key, expected, act.value()).thenApply(version -> written(act, version));
             case REMOVE -> map.remove(key).thenApply(isRemoved -> isRemoved);

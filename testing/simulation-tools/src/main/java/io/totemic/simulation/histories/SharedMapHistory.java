@@ -18,6 +18,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,7 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>What they see must be linearizable, with conditional writes and writes of several keys.
+ *   <li>Functions that compete for a counter lose no count.
  *   <li>Nodes that serve have the same entries at the same place.
  *   <li>An entry with a lifetime lives at least that long, and ends when the cluster is healed.
  *   <li>An entry that ends with its node has ended when the node has.
@@ -44,6 +46,7 @@ final class SharedMapHistory implements History {
 
     static final Duration LIFETIME = Duration.ofSeconds(4);
     static final String HERE = "here/";
+    static final String COUNTER = "counter";
     private static final String TIMED = "timed/";
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration FIRST = Duration.ofSeconds(1);
@@ -71,6 +74,7 @@ final class SharedMapHistory implements History {
     private final TreeMap<NodeId, Map<String, Entry<Long>>> followed = new TreeMap<>();
     private final TreeMap<Place, Map<String, Entry<Long>>> states = new TreeMap<>();
     private final TreeMap<String, Timed> timed = new TreeMap<>();
+    private final Set<Long> counted = new HashSet<>();
     private final Map<Long, Place> versions = new HashMap<>();
     private final long[] lastKnown = new long[SharedMapAct.KEYS];
     private final TreeMap<String, Long> counts = new TreeMap<>();
@@ -251,6 +255,16 @@ final class SharedMapHistory implements History {
     void timedWritten(final String key, final Duration called, final Place version) {
         if (version != null) {
             timed.put(key, new Timed(called, version));
+        }
+    }
+
+    /** A function has raised the counter to this entry; null if the call has failed. */
+    void counted(final Entry<Long> entry, final int attempts) {
+        if (entry != null && !counted.add(entry.value())) {
+            mistakes.add("Functions: two of them have counted to " + entry.value());
+        }
+        if (attempts > 2) {
+            count("functions that lost twice");
         }
     }
 

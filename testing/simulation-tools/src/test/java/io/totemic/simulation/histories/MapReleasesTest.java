@@ -83,6 +83,27 @@ final class MapReleasesTest {
         assertThat(cluster.await(openOnAll(cluster).get(0).get("a"), A_WHILE)).isPresent();
     }
 
+    @SimulatedTest(seeds = 2)
+    void shouldServeOrRefuseASecondActorAndStayReady(final SimulatedCluster cluster) {
+        final ReplicatedMap<String, String> first = filled(cluster).get(0);
+
+        final CompletionStage<String> second = open(cluster, 1)
+                .putIfAbsent("a", "c")
+                .handle((entry, failure) ->
+                        failure == null ? entry.orElseThrow().value() : failure.getMessage());
+
+        if (cluster.seed() % 2 == 0) {
+            assertThat(cluster.runFor(SOON.dividedBy(2)).totemic(1).replicas().areServing())
+                    .isTrue();
+            assertThat(cluster.await(second, SOON)).contains("REFUSED", "is open on this node already");
+        } else {
+            assertThat(cluster.await(second, SOON)).isEqualTo("b");
+        }
+        assertThat(isReady(cluster, 1)).isTrue();
+        first.close();
+        assertThat(cluster.await(open(cluster, 1).get("a"), A_WHILE)).isPresent();
+    }
+
     @SimulatedTest(seeds = 8)
     void shouldBeNewAfterItWasDestroyed(final SimulatedCluster cluster) {
         final List<ReplicatedMap<String, String>> maps = filled(cluster);

@@ -30,6 +30,7 @@ final class SharedMapHistoryTest {
                         "faults: partitions",
                         "faults: restarts",
                         "faults: clock jumps",
+                        "functions that lost twice",
                         "rings: into which a minority has merged"))
                 .allSatisfy(what -> assertThat(counts.get(what)).as(what).isPositive());
     }

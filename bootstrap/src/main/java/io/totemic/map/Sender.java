@@ -1,0 +1,64 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.map.core.Change;
+import io.totemic.map.core.Hints;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapResult;
+import io.totemic.map.core.MapState;
+import io.totemic.replicated.Repeater;
+import io.totemic.replicated.Role;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Turns the writes of this node into requests to its replica. Part of the actor. */
+final class Sender {
+    private final Repeater<MapState, MapCommand, MapResult, ?> replica;
+    private final TickTimer<?, ?> ticks;
+    private final Supplier<Role> role;
+    private final long limitBytes;
+    private final boolean hasSpellings;
+
+    Sender(
+            final Repeater<MapState, MapCommand, MapResult, ?> replica,
+            final TickTimer<?, ?> ticks,
+            final Supplier<Role> role,
+            final long limitBytes,
+            final boolean hasSpellings) {
+        this.replica = replica;
+        this.ticks = ticks;
+        this.role = role;
+        this.limitBytes = limitBytes;
+        this.hasSpellings = hasSpellings;
+    }
+
+    /**
+     * Has a write made. Returns what ends its patience.
+     *
+     * @param turn null if the write neither claims nor ends one
+     * @param isAdmitted see {@link Repeater.Request#isAdmitted}
+     */
+    Runnable send(
+            final EncodedWrites writes,
+            final Hints.Turn turn,
+            final boolean isAdmitted,
+            final Consumer<WriteOutcome> client) {
+        final int spareTicks = Change.isAnyTimed(writes.changes()) ? ticks.beforeTimedWrite() : 0;
+        final long number = replica.add(new OpenWrite(
+                writes,
+                new Hints(writes.wantsFormer(), hasSpellings, spareTicks, turn),
+                limitBytes,
+                isAdmitted,
+                answer -> client.accept(WriteOutcome.of(answer, role.get(), limitBytes))));
+        return () -> replica.expire(number);
+    }
+
+    /** Why nothing is written now. */
+    NotDone<?, ?> obstacle() {
+        return Refusals.of(replica.obstacle(), role.get());
+    }
+}

@@ -1,0 +1,20 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.core;
+
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+
+/**
+ * A place in the line of the functions that ask other writers of a key to give way.
+ *
+ * @param place of the command that has made the claim, which tells it from an earlier one with the same ticket
+ */
+public record Claim(Bytes key, GroupMember member, long ticket, int lengthMs, Place place) {
+    /** Whether this is the claim of that function of that replica. */
+    public boolean isOf(final GroupMember replica, final long number) {
+        return ticket == number && member.equals(replica);
+    }
+}

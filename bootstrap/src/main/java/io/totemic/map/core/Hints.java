@@ -1,0 +1,37 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.core;
+
+/**
+ * What a write says beside its changes. Older builds skip all of it, so nothing here may decide what becomes of an
+ * entry.
+ *
+ * @param wantsFormer whether the result is to have the entry that was under the key of the first change
+ * @param hasCanonicalKeys whether the writer has spelled all keys as this build does, which spares decoding them
+ * @param spareTicks how many of the ticks of each lifetime were added because the next tick was near; see {@link Pace}
+ * @param turn what the write means for the line at its key; null if nothing
+ */
+public record Hints(boolean wantsFormer, boolean hasCanonicalKeys, int spareTicks, Turn turn) {
+    /** As from an older build. */
+    public static final Hints NONE = new Hints(false, false, 0, null);
+
+    /**
+     * Joins the line at the key of the first change, or leaves it. Counts only if the write is made.
+     *
+     * @param ticket tells the functions of one replica apart
+     * @param lengthMs for how long the others are to give way at most; 0 to leave the line
+     */
+    public record Turn(long ticket, int lengthMs) {
+        /** The end of the turn with this ticket. */
+        public static Turn end(final long ticket) {
+            return new Turn(ticket, 0);
+        }
+    }
+
+    /** A copy that says this of the spelling of the keys. */
+    public Hints withCanonicalKeys(final boolean areCanonical) {
+        return new Hints(wantsFormer, areCanonical, spareTicks, turn);
+    }
+}

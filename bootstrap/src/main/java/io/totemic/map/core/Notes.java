@@ -1,0 +1,60 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.core;
+
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a replica notes about a map for its own node. Replicas need not agree on it, and it is in no snapshot.
+ *
+ * @param claims oldest first
+ */
+record Notes(RecentKeys recent, Spellings spellings, Starts starts, List<Claim> claims) {
+    /** Further claims are ignored, and their functions compete without one. */
+    static final int CLAIMS_MAX = 256;
+
+    static Notes of(final Spellings spellings) {
+        return new Notes(RecentKeys.NONE, spellings, Starts.NONE, List.of());
+    }
+
+    Notes afterChange(final Bytes key, final Spellings now) {
+        return new Notes(recent.plus(key), now, starts, claims);
+    }
+
+    /** After a write that was made during this tick. */
+    Notes afterWrite(final MapCommand.Write write, final GroupMember writer, final Place place, final long tick) {
+        final Hints hints = write.hints();
+        final boolean isTimed = Change.isAnyTimed(write.changes());
+        if (!isTimed && hints.turn() == null) {
+            return this;
+        }
+        return new Notes(
+                recent,
+                spellings,
+                isTimed ? starts.plus(tick + hints.spareTicks()) : starts,
+                hints.turn() == null ? claims : claimsAfter(write, writer, place));
+    }
+
+    private List<Claim> claimsAfter(final MapCommand.Write write, final GroupMember writer, final Place place) {
+        final Hints.Turn turn = write.hints().turn();
+        final List<Claim> line = new ArrayList<>(claims);
+        line.removeIf(claim -> claim.isOf(writer, turn.ticket()));
+        if (turn.lengthMs() > 0 && line.size() < CLAIMS_MAX && !write.changes().isEmpty()) {
+            line.add(new Claim(write.changes().get(0).key(), writer, turn.ticket(), turn.lengthMs(), place));
+        }
+        return List.copyOf(line);
+    }
+
+    Notes atTick(final long tick) {
+        return new Notes(recent, spellings, starts.at(tick), claims);
+    }
+
+    Notes withoutClaims() {
+        return new Notes(recent, spellings, starts, List.of());
+    }
+}

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.map.Lifetime;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.map.Snapshot;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.PerNode;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.LinkConditions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/** How late entries with a TTL end on slow links, while all nodes keep writing others. */
+final class MapLatenessTest {
+    private static final Duration TTL = Duration.ofSeconds(100);
+    private static final Duration STEP = Duration.ofMillis(70);
+    private static final Duration A_WHILE = Duration.ofSeconds(20);
+    private static final int ENTRIES = 15;
+
+    private SimulatedCluster cluster;
+    private PerNode<ReplicatedMap.Command<String, Long>> actors;
+    private final Map<Integer, ReplicatedMap<String, Long>> maps = new TreeMap<>();
+
+    private void open(final SimulatedCluster simulated) {
+        cluster = simulated;
+        actors = cluster.spawnOnEach(
+                "map",
+                node -> ReplicatedMap.create(
+                        node, "timed", MapSettings.of(String.class, Long.class).durable()));
+        cluster.start().awaitOneRing();
+        IntStream.rangeClosed(1, 3).forEach(node -> maps.put(node, ReplicatedMap.of(actors.on(node))));
+        cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(5_000_000L, 10_000_000L));
+        cluster.await(maps.get(1).put("first", 0L), A_WHILE);
+    }
+
+    /** The lateness of each entry, from the answer to its write. {@code atStep} may disturb the cluster. */
+    private List<Duration> lateness(final IntConsumer atStep) {
+        final Map<String, Duration> due = new TreeMap<>();
+        for (int i = 0; i < ENTRIES; i++) {
+            cluster.await(maps.get(1 + i % 3).put("long " + i, 0L, Lifetime.ttl(TTL)), A_WHILE);
+            due.put("long " + i, cluster.now().plus(TTL));
+        }
+        final List<Duration> late = new ArrayList<>();
+        for (int step = 0; !due.isEmpty() && step < 2 * TTL.dividedBy(STEP); step++) {
+            atStep.accept(step);
+            maps.get(1 + step % 3).put("short " + step, 0L, Lifetime.ttl(Duration.ofSeconds(2)));
+            cluster.runFor(STEP);
+            final Snapshot<String, Long> map = maps.get(1).local();
+            for (final String key : List.copyOf(due.keySet())) {
+                if (map.isServing() && !map.containsKey(key)) {
+                    late.add(cluster.now().minus(due.remove(key)));
+                }
+            }
+        }
+        return late;
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldNotGrowWithTheTtl(final SimulatedCluster simulated) {
+        open(simulated);
+
+        assertThat(lateness(step -> {})).hasSize(ENTRIES).allSatisfy(late -> assertThat(late)
+                .isBetween(Duration.ZERO, Duration.ofSeconds(2)));
+    }
+
+    /** Each node ticks for a while, and none that ends the entries has seen them being written. */
+    @SimulatedTest(seeds = 2)
+    void shouldGrowOnlyByTheInterruptionsOfARollingRestart(final SimulatedCluster simulated) {
+        open(simulated);
+
+        final List<Duration> interruptions = new ArrayList<>();
+
+        final List<Duration> late = lateness(step -> {
+            final int node = step / 200;
+            if (step % 200 == 0 && maps.containsKey(node)) {
+                final Duration began = cluster.now();
+                cluster.kill(node).start(node).awaitOneRing();
+                maps.put(node, ReplicatedMap.of(actors.on(node)));
+                cluster.await(maps.get(node).read(), A_WHILE);
+                // The second that had begun starts again.
+                interruptions.add(cluster.now().minus(began).plusSeconds(1));
+            }
+        });
+
+        final Duration most = interruptions.stream().reduce(Duration.ofSeconds(2), Duration::plus);
+        assertThat(interruptions).hasSize(3);
+        assertThat(late).hasSize(ENTRIES).allSatisfy(each -> assertThat(each).isBetween(Duration.ZERO, most));
+    }
+}
