@@ -4,24 +4,36 @@
  */
 package io.totemic.spring;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.totemic.Quorum;
 import io.totemic.Totemic;
 import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
+import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -32,6 +44,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The locks of ShedLock, as entries with a TTL in a durable map. A job cannot be told that it has lost a lock, so an
  * entry outlasts partitions and restarts until {@code lockAtMostFor} is over. No time of day is compared.
+ *
+ * <p>An attempt is skipped as soon as the node knows that it has no quorum. A grant that takes longer than
+ * {@code lockAtLeastFor} is given back, since another node may have run the job for the same firing meanwhile.
  *
  * <p>Safe from any thread. Create one on each node.
  */
@@ -45,14 +60,17 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     private static final int RENEWALS_MAX = 3;
     private static final long SWEEP_INTERVAL_MS = 1_000;
 
+    private static final long QUORUM_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private final Quorum quorum;
     private final ReplicatedMap<String, String> claims;
     private final String ownPrefix;
     private final AtomicLong numbers = new AtomicLong();
 
-    /** Any other claim of this provider is left over from a call that was interrupted. */
+    /** Any other claim of this provider is left over from an attempt that was given up. */
     private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
         final Thread thread = new Thread(task, "totemic-shedlock");
         thread.setDaemon(true);
         return thread;
@@ -61,6 +79,8 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     /** Opens the map {@code shedlock} on this node. */
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
     public TotemicLockProvider(final Totemic totemic) {
+        quorum = totemic.quorum();
+        timer.setRemoveOnCancelPolicy(true);
         ownPrefix = "node " + totemic.self() + " " + UUID.randomUUID() + " ";
         claims = ReplicatedMap.open(
                 totemic, "shedlock", MapSettings.of(String.class, String.class).durable());
@@ -71,22 +91,96 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     public Optional<SimpleLock> lock(final LockConfiguration job) {
         final String claim = ownPrefix + numbers.incrementAndGet();
         final long beganNs = System.nanoTime();
+        final LongSupplier leftNs = () -> patienceNs(job) - (System.nanoTime() - beganNs);
         wanted.add(claim);
-        final Optional<SimpleLock> lock = write(
-                        Write.put(job.getName(), claim).ifAbsent().withLifetime(lifetimeOf(job)))
-                .flatMap(revision -> isRecent(beganNs)
-                        ? Optional.of(new JobLock(job, claim, revision, beganNs))
-                        : renew(job, claim, revision));
+        final Optional<Place> revision =
+                attempt(Write.put(job.getName(), claim).ifAbsent().withLifetime(lifetimeOf(job)), leftNs);
+        final Optional<SimpleLock> lock = revision.flatMap(granted -> isRecent(beganNs)
+                ? Optional.of(new JobLock(job, claim, granted, beganNs))
+                : renew(job, claim, granted, touch -> attempt(touch, leftNs)));
         if (lock.isEmpty()) {
             wanted.remove(claim);
+            revision.ifPresent(granted -> claims.remove(job.getName(), granted));
         }
         return lock;
     }
 
-    private Optional<SimpleLock> renew(final LockConfiguration job, final String claim, final Place revision) {
+    /** Without {@code lockAtLeastFor}, any grant may follow another run, so only {@code lockAtMostFor} is a limit. */
+    private static long patienceNs(final LockConfiguration job) {
+        return job.getLockAtLeastFor().isZero()
+                ? Math.max(NANOSECONDS.convert(job.getLockAtMostFor()), ANSWER_MARGIN.toNanos())
+                : NANOSECONDS.convert(job.getLockAtLeastFor());
+    }
+
+    /** Empty unless the change was made, and confirmed in time. The sweep removes a claim that is made later. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the sweep makes up for a failure
+    private Optional<Place> attempt(final Write<String, String> change, final LongSupplier leftNs) {
+        final CompletableFuture<Optional<Place>> answer =
+                claims.write(List.of(change)).toCompletableFuture();
+        final Wait wait = await(answer, leftNs);
+        if (wait == Wait.ANSWERED) {
+            return resultOf(change, answer);
+        }
+        answer.thenAccept(made -> made.ifPresent(revision -> claims.remove(change.key(), revision)));
+        answer.cancel(false);
+        if (wait == Wait.NO_QUORUM) {
+            LOG.warn("Job {} is skipped here: this node has no quorum", change.key());
+        } else if (wait == Wait.TOO_LATE) {
+            LOG.warn(
+                    "Job {} is skipped here: the cluster has not answered within its lockAtLeastFor or lockAtMostFor,"
+                            + " so another node may have run it",
+                    change.key());
+        }
+        return Optional.empty();
+    }
+
+    private enum Wait {
+        ANSWERED,
+        NO_QUORUM,
+        TOO_LATE,
+        INTERRUPTED
+    }
+
+    /** Waits while the ring changes, but not on a ring without quorum. Each call to the map has a timeout too. */
+    private Wait await(final CompletableFuture<?> answer, final LongSupplier leftNs) {
+        CompletableFuture<QuorumStatus> status = null;
+        while (leftNs.getAsLong() > 0) {
+            if (answer.isDone()) {
+                return Wait.ANSWERED;
+            }
+            if (status != null && status.isDone()) {
+                if (!status.isCompletedExceptionally() && lacksQuorum(status.join())) {
+                    return Wait.NO_QUORUM;
+                }
+                status = null;
+            }
+            if (status == null && !claims.local().isServing()) {
+                status = quorum.status().toCompletableFuture();
+            }
+            try {
+                answer.get(Math.min(leftNs.getAsLong(), QUORUM_POLL_NS), NANOSECONDS);
+            } catch (final InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return Wait.INTERRUPTED;
+            } catch (final ExecutionException | TimeoutException seenAbove) {
+                // The next turn of the loop looks at the answer.
+            }
+        }
+        return Wait.TOO_LATE;
+    }
+
+    private static boolean lacksQuorum(final QuorumStatus status) {
+        return status.ringId() != null && status.verdict().state() == QuorumVerdict.State.NOT_QUORATE;
+    }
+
+    private Optional<SimpleLock> renew(
+            final LockConfiguration job,
+            final String claim,
+            final Place revision,
+            final Function<Write<String, String>, Optional<Place>> writer) {
         for (int attempt = 0; attempt < RENEWALS_MAX; attempt++) {
             final long beganNs = System.nanoTime();
-            if (write(Write.<String, String>touch(job.getName(), lifetimeOf(job))
+            if (writer.apply(Write.<String, String>touch(job.getName(), lifetimeOf(job))
                             .ifVersion(revision))
                     .isEmpty()) {
                 return Optional.empty();
@@ -108,9 +202,10 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     }
 
     /** Empty unless the change was certainly made. */
-    private Optional<Place> write(final Write<String, String> change) {
+    private static Optional<Place> resultOf(
+            final Write<String, String> change, final CompletionStage<Optional<Place>> answer) {
         try {
-            return claims.write(List.of(change)).toCompletableFuture().get();
+            return answer.toCompletableFuture().get();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (final ExecutionException e) {
@@ -140,46 +235,88 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
         claims.closeAsync().toCompletableFuture().join();
     }
 
+    /** A TTL counts whole seconds, so it serves only if this process ends first. Otherwise a timer ends the lock. */
     private final class JobLock extends AbstractSimpleLock {
         private final String claim;
         private final Place revision;
         private final long beganNs;
+        private final long grantedNs = System.nanoTime();
+
+        /** Decides between the timer and the job, so that no timer removes a lock that was extended. */
+        private final AtomicBoolean isSettled = new AtomicBoolean();
+
+        private final Future<?> expiry;
 
         JobLock(final LockConfiguration job, final String claim, final Place revision, final long beganNs) {
             super(job);
             this.claim = claim;
             this.revision = revision;
             this.beganNs = beganNs;
+            expiry = schedule(job.getLockAtMostFor(), () -> {
+                if (!isSettled.getAndSet(true)) {
+                    giveBack();
+                }
+            });
+        }
+
+        /** Whether the lock was still held. From now on the timer leaves it alone. */
+        private boolean settle() {
+            expiry.cancel(false);
+            return !isSettled.getAndSet(true);
+        }
+
+        @SuppressWarnings("FutureReturnValueIgnored") // the TTL and the sweep make up for a failure
+        private void giveBack() {
+            wanted.remove(claim);
+            claims.remove(lockConfiguration.getName(), revision);
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // the TTL and the sweep make up for a failure
+        @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
         protected void doUnlock() {
             final String name = lockConfiguration.getName();
             final Duration left = lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - beganNs);
-            if (left.isNegative() || left.isZero()) {
+            if (!settle() || left.isNegative() || left.isZero()) {
                 wanted.remove(claim);
-                write(Write.<String, String>remove(name).ifVersion(revision));
-                return;
+                tell(Write.<String, String>remove(name).ifVersion(revision));
+            } else {
+                schedule(left, this::giveBack);
+                tell(Write.<String, String>touch(name, Lifetime.ttl(left)).ifVersion(revision));
             }
-            try {
-                // A TTL counts whole seconds, so it serves only if this process ends first.
-                timer.schedule(
-                        () -> {
-                            wanted.remove(claim);
-                            claims.remove(name, revision);
-                        },
-                        left.toNanos(),
-                        TimeUnit.NANOSECONDS);
-            } catch (final RejectedExecutionException closed) {
-                return;
+        }
+
+        /** Without quorum the scheduler's thread goes on, and the change is made when quorum returns. */
+        private void tell(final Write<String, String> change) {
+            final CompletableFuture<Optional<Place>> answer =
+                    claims.write(List.of(change)).toCompletableFuture();
+            if (await(answer, () -> Long.MAX_VALUE) == Wait.ANSWERED) {
+                resultOf(change, answer);
             }
-            write(Write.<String, String>touch(name, Lifetime.ttl(left)).ifVersion(revision));
         }
 
         @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
         protected Optional<SimpleLock> doExtend(final LockConfiguration longer) {
-            return renew(longer, claim, revision);
+            final Supplier<Duration> left =
+                    () -> lockConfiguration.getLockAtMostFor().minusNanos(System.nanoTime() - grantedNs);
+            if (!settle() || left.get().isNegative()) {
+                giveBack();
+                return Optional.empty();
+            }
+            final Optional<SimpleLock> extended =
+                    renew(longer, claim, revision, touch -> resultOf(touch, claims.write(List.of(touch))));
+            if (extended.isEmpty()) {
+                schedule(left.get(), this::giveBack);
+            }
+            return extended;
+        }
+
+        private Future<?> schedule(final Duration delay, final Runnable task) {
+            try {
+                return timer.schedule(task, NANOSECONDS.convert(delay), NANOSECONDS);
+            } catch (final RejectedExecutionException closed) {
+                return CompletableFuture.completedFuture(null);
+            }
         }
     }
 }

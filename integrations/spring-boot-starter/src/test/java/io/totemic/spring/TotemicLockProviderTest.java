@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LockLostException;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.simulation.junit.LocalCluster;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +48,67 @@ final class TotemicLockProviderTest {
         while (lock(2, name).isEmpty()) {
             Thread.sleep(20);
         }
+    }
+
+    private void openProviders() {
+        providers = cluster.nodes().stream()
+                .map(node -> new TotemicLockProvider(node.totemic()))
+                .toList();
+        lock(1, "first").orElseThrow().unlock();
+    }
+
+    @Test
+    void shouldSkipAtOnceWithoutQuorumAndNotRunLater() throws Exception {
+        openProviders();
+        final SimpleLock running = lock(3, "running").orElseThrow();
+        cluster.isolate(3);
+        while (cluster.node(3)
+                        .totemic()
+                        .quorum()
+                        .status()
+                        .toCompletableFuture()
+                        .get()
+                        .verdict()
+                        .state()
+                != QuorumVerdict.State.NOT_QUORATE) {
+            Thread.sleep(20);
+        }
+        final long beganNs = System.nanoTime();
+        assertThat(lock(3, "job", HOUR, HOUR)).isEmpty();
+        running.unlock();
+        assertThat(Duration.ofNanos(System.nanoTime() - beganNs)).isLessThan(Duration.ofSeconds(2));
+
+        cluster.heal();
+        awaitFree("running");
+        assertThat(lock(2, "job")).as("node 3 has left no claim").isPresent();
+    }
+
+    /** The map begins only when the last node opens it, so the grant comes late. */
+    @Test
+    void shouldNotUseAGrantThatComesAfterLockAtLeastFor() throws Exception {
+        providers = new ArrayList<>(List.of(
+                new TotemicLockProvider(cluster.node(1).totemic()),
+                new TotemicLockProvider(cluster.node(2).totemic())));
+        assertThat(lock(1, "job", HOUR, Duration.ofMillis(300))).isEmpty();
+        providers.add(new TotemicLockProvider(cluster.node(3).totemic()));
+        lock(1, "first").orElseThrow().unlock();
+        awaitFree("job");
+
+        // No ring answers so fast, but the claim is sent, and must be given back.
+        assertThat(lock(1, "hasty", HOUR, Duration.ofNanos(100_000))).isEmpty();
+        lock(1, "first").orElseThrow().unlock();
+        awaitFree("hasty");
+    }
+
+    @Test
+    void shouldEndALockAtLockAtMostForWhileItsNodeRuns() throws Exception {
+        openProviders();
+        final SimpleLock overdue =
+                lock(1, "job", Duration.ofMillis(50), Duration.ZERO).orElseThrow();
+        Thread.sleep(400);
+        assertThat(lock(1, "job")).isPresent();
+        assertThat(overdue.extend(HOUR, Duration.ZERO)).isEmpty();
+        assertThat(lock(2, "job")).isEmpty();
     }
 
     @Test
