@@ -347,7 +347,7 @@ public final class Replicas {
         return begin(group);
     }
 
-    /** Another name of {@link #forceRecovery}. */
+    /** The former name of {@link #forceRecovery}. */
     public CompletionStage<Boolean> begin(final String group) {
         for (final Registration registration : registrations.values()) {
             if (registration.status.group().equals(group)) {

@@ -77,10 +77,37 @@ final class Reasons {
         if (core.lacksOnlyARing()) {
             return "the replicas that have returned count again on the next ring, which they are asking for";
         }
+        final NodeSet away = awaitedNodes(core);
+        if (!away.isEmpty()) {
+            return "it is new, and begins when all nodes have opened it: " + has(away) + " not joined the cluster yet";
+        }
         return core.awaitedOpeners().isEmpty()
                 ? of(core.shortage())
                 : "it is new, and begins when all nodes have opened it: " + has(core.awaitedOpeners())
                         + " not, or its replica refuses";
+    }
+
+    /** Whether the replica only waits for the others at the first start of its state, which is no reason to warn. */
+    boolean isFirstStart(final Replica core) {
+        return !core.awaitedOpeners().isEmpty() || !awaitedNodes(core).isEmpty();
+    }
+
+    /** The nodes outside the ring that a new state waits for, once all nodes on the ring have opened it. */
+    private NodeSet awaitedNodes(final Replica core) {
+        final Shortage shortage = core.shortage();
+        if (!core.isNew()
+                || shortage == null
+                || stray.isPresent()
+                || !core.awaitedOpeners().isEmpty()) {
+            return NodeSet.EMPTY;
+        }
+        return awayIn(shortage);
+    }
+
+    private NodeSet awayIn(final Shortage shortage) {
+        return !shortage.absent().isEmpty()
+                ? shortage.absent()
+                : configured.minus(shortage.knowing()).minus(shortage.forgotten());
     }
 
     private static String ofCatchingUp(final Replica core) {
@@ -137,8 +164,9 @@ final class Reasons {
         if (shortage == null) {
             return "the ring is changing";
         }
-        final String begin = "; to continue without it, run totemic data recover or call Replicas.begin(\"" + group
-                + "\") on one node" + stray.map(path -> ". " + ofStray(path)).orElse("");
+        final String begin = "; to continue without it, run totemic data recover or call Replicas.forceRecovery(\""
+                + group + "\") on one node"
+                + stray.map(path -> ". " + ofStray(path)).orElse("");
         if (shortage.missingDisks() > 0) {
             return "the state is durable, and needs durable replicas on more than half of the nodes: "
                     + shortage.missingDisks() + " more"
@@ -150,7 +178,8 @@ final class Reasons {
         if (shortage.hasTooFewCopies()) {
             return "too few replicas are here, so one crash could lose a command"
                     + (shortage.absent().isEmpty() ? "" : ": " + has(shortage.absent()) + " none")
-                    + "; open it on more nodes, or accept that risk with totemic data recover or Replicas.begin(\""
+                    + "; open it on more nodes, or accept that risk with totemic data recover"
+                    + " or Replicas.forceRecovery(\""
                     + group + "\")";
         }
         if (shortage.isLost() && shortage.isDurable()) {
@@ -166,9 +195,7 @@ final class Reasons {
                                     + " an older one")
                     + begin;
         }
-        final NodeSet away = !shortage.absent().isEmpty()
-                ? shortage.absent()
-                : configured.minus(shortage.knowing()).minus(shortage.forgotten());
+        final NodeSet away = awayIn(shortage);
         return (shortage.knowing().isEmpty() ? "" : has(shortage.knowing()) + " a state, ")
                 + (shortage.forgotten().isEmpty() ? "" : has(shortage.forgotten()) + " no state since the last start, ")
                 + (away.isEmpty() ? "another replica may have" : has(away) + " no replica here but may have")

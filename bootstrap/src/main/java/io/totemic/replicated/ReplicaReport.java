@@ -83,7 +83,7 @@ final class ReplicaReport {
                 REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
                         .log("{}: catching up, {}", group, reason);
             case FORGOTTEN -> {
-                REPLICA.atLevel(core.awaitedOpeners().isEmpty() ? Level.WARN : Level.INFO)
+                REPLICA.atLevel(reasons.isFirstStart(core) ? Level.INFO : Level.WARN)
                         .log("{}: refusing commands, {}", group, reason);
                 resources.replicas().missing();
             }

@@ -48,7 +48,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * <p>By default the state is kept in memory only. It survives the crash of any minority, and a restart of all nodes one
  * after the other: a node that leaves waits until others have the state. If an absent replica may have a more recent
  * state, the others refuse commands ({@link Role#FORGOTTEN}) until all replicas are present. If the whole state is
- * lost, an operator must allow a new start with {@link io.totemic.Replicas#begin}, or in advance with {@code
+ * lost, an operator must allow a new start with {@link io.totemic.Replicas#forceRecovery}, or in advance with {@code
  * totemic.replicas.new-life}. At the very first start nothing is executed until all replicas have been present once.
  *
  * <p>With {@link ReplicationSettings#durable()}, a command is answered when it is on the disks of more than half of the

@@ -16,7 +16,7 @@ public enum Role {
     /**
      * There is quorum, but an absent replica may have a more recent state, or the whole state is lost. Commands are
      * refused, with the reason, until the absent replicas have returned or an operator calls
-     * {@link io.totemic.Replicas#begin}.
+     * {@link io.totemic.Replicas#forceRecovery}.
      */
     FORGOTTEN,
     /** There is no quorum, or the network has changed and the members are about to form a new ring. */

@@ -107,9 +107,12 @@ public final class Replica {
 
     /** The nodes of the ring that have yet to open a state which no member has ever had; otherwise empty. */
     public NodeSet awaitedOpeners() {
-        return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched()
-                ? rounds.agreement().withoutMember(ring.configuration().nodes())
-                : NodeSet.EMPTY;
+        return isNew() ? rounds.agreement().withoutMember(ring.configuration().nodes()) : NodeSet.EMPTY;
+    }
+
+    /** Whether commands are refused although no member has any trace of a state, as at the very first start. */
+    public boolean isNew() {
+        return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();
     }
 
     /** The cluster and the nodes of the state. */

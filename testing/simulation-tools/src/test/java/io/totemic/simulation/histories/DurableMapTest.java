@@ -204,7 +204,7 @@ final class DurableMapTest {
 
         await(cluster.totemic(3).quorum().setExpectedVotes(1));
         cluster.runFor(SOON);
-        assertThat(whyNotReady(3)).contains("Replicas.begin");
+        assertThat(whyNotReady(3)).contains("Replicas.forceRecovery");
 
         assertThat(await(cluster.totemic(3).replicas().begin(GROUP))).isTrue();
         await(on(3).put("c", 3));
@@ -221,7 +221,7 @@ final class DurableMapTest {
         await(cluster.totemic(3).quorum().setExpectedVotes(1));
         cluster.runFor(SOON);
 
-        assertThat(whyNotReady(3)).contains("Replicas.begin");
+        assertThat(whyNotReady(3)).contains("Replicas.forceRecovery");
     }
 
     @SimulatedTest(nodes = 5, seeds = 1)

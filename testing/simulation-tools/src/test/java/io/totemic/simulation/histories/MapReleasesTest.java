@@ -59,6 +59,21 @@ final class MapReleasesTest {
         cluster.await(open(cluster.restart(1).awaitOneRing(), 1).put("a", "b"), A_WHILE);
     }
 
+    @SimulatedTest(seeds = 4)
+    void shouldNotAdviseRecoveryWhileANodeIsLateForTheFirstStart(final SimulatedCluster cluster) {
+        cluster.start(1, 2).awaitRing(A_WHILE, 1, 2);
+        final ReplicatedMap<String, String> map = open(cluster, 1);
+        open(cluster, 2);
+        assertThat(isReady(cluster, 1)).isFalse();
+        assertThat(cluster.totemic(1).replicas().status())
+                .singleElement()
+                .asString()
+                .contains("it is new, and begins when all nodes have opened it: node 3 has not joined")
+                .doesNotContain("recover");
+        open(cluster.start(3).awaitOneRing(), 3);
+        cluster.runFor(SOON).await(map.put("a", "b"), A_WHILE);
+    }
+
     @SimulatedTest(seeds = 2)
     void shouldNotTakeAStateThatItHasHadForANewOne(final SimulatedCluster cluster) {
         filled(cluster);

@@ -177,7 +177,7 @@ record ApplicationCases(Site site, Namespaces network) {
         site.startApplications(1);
         site.await(site.log(1), "setExpectedVotes(1)");
         site.expect(site.call(1, "EXPECT 1"), "Made");
-        site.await(site.call(1, "KEYS"), "Replicas.begin");
+        site.await(site.call(1, "KEYS"), "Replicas.forceRecovery");
         site.await(site.call(1, "BEGIN"), "true");
         site.expectKeys("a b");
         site.configure("copy", -1, 1);
