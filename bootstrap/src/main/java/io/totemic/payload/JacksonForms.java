@@ -41,8 +41,8 @@ final class JacksonForms {
         final ObjectMapper timed = OtherSettings.withMilliseconds(configured);
         exact = timed.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         keyWriters = List.of(
-                new Lazy<>(() -> fixed.get().writerFor(type)),
-                new Lazy<>(() -> withModules.get().writerFor(type)));
+                new Lazy<>(() -> Mappers.writerOf(fixed.get(), type)),
+                new Lazy<>(() -> Mappers.writerOf(withModules.get(), type)));
         keyReaders = List.of(
                 new Lazy<>(() -> fixed.get().readerFor(type)),
                 new Lazy<>(() -> withModules.get().readerFor(type)));

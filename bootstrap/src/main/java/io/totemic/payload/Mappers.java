@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
@@ -54,6 +55,11 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
                         .addSerializer(ZonedDateTime.class, new WithZone())
                         .addKeySerializer(ZonedDateTime.class, new ZonedKey()));
         return new Mappers(plain, values, NormalForms.addedTo(values));
+    }
+
+    /** With {@code writerFor}, Jackson 2.18 would write the content of an {@code Optional} as its declared type. */
+    static ObjectWriter writerOf(final ObjectMapper mapper, final JavaType type) {
+        return type.isReferenceType() ? mapper.writer().forType(type) : mapper.writerFor(type);
     }
 
     /** A copy that refuses actor references, which are meaningless outside their actor system. */

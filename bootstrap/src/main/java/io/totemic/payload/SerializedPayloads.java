@@ -73,8 +73,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                 JacksonObjectMapperProvider.get(Adapter.toClassic(system)).getOrCreate(BINDING, Optional.empty());
         final Mappers mappers = Mappers.of(configured);
         type = mappers.values().constructType(named.type());
-        writer = mappers.values().writerFor(type);
-        configuredKeys = new Lazy<>(() -> mappers.keys().writerFor(type));
+        writer = Mappers.writerOf(mappers.values(), type);
+        configuredKeys = new Lazy<>(() -> Mappers.writerOf(mappers.keys(), type));
         formerKeys = new Lazy<>(() -> mappers.plain().writerFor(type));
         forms = new JacksonForms(
                 type,
