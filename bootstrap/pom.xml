@@ -20,6 +20,8 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>

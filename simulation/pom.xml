@@ -19,6 +19,8 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <!-- of the JUnit extension; who uses it has JUnit, who does not need not have it -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId><scope>test</scope></dependency>

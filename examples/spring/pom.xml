@@ -16,11 +16,12 @@
   <properties>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <slf4j.version>2.0.20</slf4j.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <!-- first, because its patch release is newer than that of Spring Boot -->
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Apache-2.0 -->
       <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${spring-boot.version}</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>

@@ -19,6 +19,8 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-typed_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-tools_2.13</artifactId><scope>test</scope></dependency>

@@ -16,7 +16,7 @@
   <properties>
     <module.name>io.totemic.spring</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <spring-boot-3.version>3.5.7</spring-boot-3.version>
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-integration.version>6.5.3</spring-integration.version>
   </properties>
 
@@ -28,6 +28,8 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency>
       <groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId>
       <!-- The application chooses its registry; Spring Boot would start this one. -->
