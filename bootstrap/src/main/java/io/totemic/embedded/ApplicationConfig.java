@@ -28,10 +28,15 @@ public final class ApplicationConfig {
 
     /** The settings, with substitutions not yet resolved. */
     public static Config load() {
+        return load(ConfigFactory.defaultOverrides());
+    }
+
+    /** The same, with these settings in place of the system properties. */
+    public static Config load(final Config overrides) {
         final ClassLoader loader = Thread.currentThread().getContextClassLoader();
         final boolean hasSpringBoot = hasSpringBoot(loader);
-        return ConfigFactory.defaultOverrides()
-                .withFallback(ConfigFactory.defaultApplication(hasSpringBoot ? withoutSpringsFile(loader) : loader));
+        return overrides.withFallback(
+                ConfigFactory.defaultApplication(hasSpringBoot ? withoutSpringsFile(loader) : loader));
     }
 
     /**

@@ -7,6 +7,7 @@ package io.totemic.embedded;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
+import io.totemic.annotation.InternalApi;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
@@ -33,12 +34,14 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private final Totemic totemic;
 
+    private final ExitHook exitHook;
     private final Locks locks;
     private final Map<String, OpenMap> maps = new HashMap<>();
     private final Map<String, LeaderElection> elections = new HashMap<>();
 
-    EmbeddedNode(final Totemic totemic) {
+    EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
         this.totemic = totemic;
+        this.exitHook = exitHook;
 
         locks = Locks.open(totemic, "totemic.default");
     }
@@ -109,6 +112,16 @@ public final class EmbeddedNode implements AutoCloseable {
     /** The whole API. */
     public Totemic totemic() {
         return totemic;
+    }
+
+    /**
+     * Keeps the node running while the JVM exits, until the result is run. For a framework that has a shutdown hook of
+     * its own, and stops the users of the node first.
+     */
+    @InternalApi
+    public Runnable holdDuringExit() {
+        exitHook.hold();
+        return exitHook::release;
     }
 
     /**

@@ -7,8 +7,11 @@ package io.totemic.embedded;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
+import io.totemic.node.Libraries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -32,7 +35,7 @@ import org.agrona.IoUtil;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
 
 /**
  * The settings of an {@link EmbeddedNode}. It needs {@link #peers} or {@link #dns}, and a key or {@link #unencrypted}.
@@ -40,6 +43,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * silent for 900 ms is excluded, unless {@code totemic.cluster.totemic.silence} says otherwise.
  */
 public final class NodeBuilder {
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final String TOTEM = "totemic.cluster.totem.";
     private static final String NODES = "totemic.cluster.nodelist.node";
     private static final String DNS = "totemic.discovery.dns.name";
@@ -57,7 +61,9 @@ public final class NodeBuilder {
     private Config further = ConfigFactory.empty();
     private String self;
     private boolean isForTests;
-    private boolean hasSpringsSettings;
+    /** Null unless Spring configures the node. */
+    private Config springsApplication;
+
     private Function<Totemic, CompletionStage<Done>> starter = Totemic::start;
 
     NodeBuilder(final String clusterName) {
@@ -114,6 +120,14 @@ public final class NodeBuilder {
         return set("totemic.cluster.system.state_dir", directory.toString());
     }
 
+    /**
+     * Whether the node leaves when the JVM exits, as it does by default. Turn that off if a shutdown hook of your own
+     * still needs the node, and call {@link EmbeddedNode#close} there.
+     */
+    public NodeBuilder leaveOnExit(final boolean isOn) {
+        return set(ExitHook.SETTING, isOn);
+    }
+
     /** Any other settings, with the keys of {@code reference.conf}. */
     public NodeBuilder config(final Config config) {
         further = config.withFallback(further);
@@ -128,10 +142,14 @@ public final class NodeBuilder {
         return this;
     }
 
-    /** Says that Spring has read its own files, and that all their settings in force were given to this builder. */
+    /**
+     * Says that Spring has read its own files, and that all their settings in force were given to this builder.
+     *
+     * @param application replaces {@code application.conf} and the system properties
+     */
     @InternalApi
-    public NodeBuilder configuredBySpring() {
-        hasSpringsSettings = true;
+    public NodeBuilder configuredBySpring(final Config application) {
+        springsApplication = application;
         return this;
     }
 
@@ -145,10 +163,10 @@ public final class NodeBuilder {
      * nodes are listed. Throws what {@link Totemic#start()} fails with.
      *
      * @throws IllegalStateException if nodes or key are missing, if there is a key although encryption is turned off,
-     *     or if the thread is interrupted
+     *     if the versions of the libraries do not fit, or if the thread is interrupted
      */
     public EmbeddedNode start() {
-        return start(ApplicationConfig.load(), () -> {});
+        return start(springsApplication == null ? ApplicationConfig.load() : springsApplication, () -> {});
     }
 
     static EmbeddedNode startAlone(final Config config) {
@@ -170,25 +188,33 @@ public final class NodeBuilder {
     }
 
     private EmbeddedNode start(final Config application, final Runnable cleanUp) {
+        final Config config;
         final ActorSystem<Void> system;
         try {
-            system = ActorSystem.create(Behaviors.empty(), "totemic", complete(application));
-        } catch (final RuntimeException e) {
+            config = complete(application);
+            system = OwnSystem.create(config.withValue(ExitHook.SETTING, ConfigValueFactory.fromAnyRef(false)));
+        } catch (final Throwable e) {
             cleanUp.run();
             throw e;
         }
         Adapter.toClassic(system).registerOnTermination(cleanUp);
         try {
+            final ExitHook exitHook = new ExitHook(
+                    system, config.getBoolean(ExitHook.SETTING) && config.getBoolean("pekko.jvm-shutdown-hooks"));
             starter.apply(Totemic.get(system)).toCompletableFuture().get();
-            return new EmbeddedNode(Totemic.get(system));
-        } catch (final InterruptedException | ExecutionException e) {
+            return new EmbeddedNode(Totemic.get(system), exitHook);
+        } catch (final InterruptedException | ExecutionException | RuntimeException | LinkageError e) {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();
             if (e instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
+            final Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
+            if (cause instanceof LinkageError error) {
+                throw Libraries.present().explain(error);
+            }
+            throw cause instanceof RuntimeException own
+                    ? own
                     : new IllegalStateException("the node has not started", e);
         }
     }
@@ -221,14 +247,41 @@ public final class NodeBuilder {
         if (Stream.of("key", "keyfile", "secauth").noneMatch(key -> config.hasPath(TOTEM + key))) {
             throw new IllegalStateException("call keyFile(...) or key(...), or unencrypted() for a test");
         }
+        if (!isForTests) {
+            warnOfReplaced(further.withFallback(application).withFallback(ConfigFactory.parseMap(values)));
+        }
         // A test may run unencrypted on top of the application's own configuration, with its key.
         if (!isForTests) {
             refuseUnusedKey(config);
         }
-        if (!isForTests && !hasSpringsSettings) {
+        if (!isForTests && springsApplication == null) {
             ApplicationConfig.refuseIgnoredSettings(config);
         }
         return config;
+    }
+
+    /** Names only the key, since the value may be a secret. */
+    private void warnOfReplaced(final Config others) {
+        final Config given =
+                others.withFallback(ConfigFactory.defaultReferenceUnresolved()).resolve();
+
+        values.forEach((path, value) -> {
+            if (given.hasPath(path)
+                    && !given.getAnyRef(path)
+                            .toString()
+                            .equals(ConfigValueFactory.fromAnyRef(value)
+                                    .unwrapped()
+                                    .toString())) {
+                MAIN.warn(
+                        "{} ({}) has no effect, because {} sets it too",
+                        path,
+                        given.getValue(path).origin().description(),
+                        springsApplication == null ? "a call of the builder" : "another property");
+            }
+        });
+        if (self != null && peers.isEmpty()) {
+            MAIN.warn("self has no effect without peers: say which node this is with totemic.node-id");
+        }
     }
 
     /** Whoever gives a key expects encryption, so a setting that turns it off is a mistake. */

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -67,6 +68,7 @@ public final class NodeStarter {
     private final CompletableFuture<Done> terminated;
     private final Replicas replicas;
     private final NodeJournal journal = new NodeJournal();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final NodeFacade node;
     private final ApplicationSide side;
     private volatile NodeProbe memberProbe = NodeProbe.NONE;
@@ -120,6 +122,7 @@ public final class NodeStarter {
         }
         try {
             final Config config = system.settings().config();
+            warnOfIgnoredSettings();
             final Optional<DiscoverySettings> dns = DiscoverySettings.of(config.getConfig("totemic"));
             if (dns.isPresent()) {
                 return discover(dns.get(), new DiscoveredCluster(config, node, this::startDiscovered, () -> running));
@@ -127,6 +130,14 @@ public final class NodeStarter {
             return start(TotemicSettings.of(config), config.getConfig("totemic.cluster"));
         } catch (final ConfigException | io.totemic.config.ConfigException e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Before the settings are read, since a misspelt one may be the reason why they are refused. */
+    private void warnOfIgnoredSettings() {
+        if (!hasWarned.getAndSet(true)) {
+            IgnoredSettings.warnOf(
+                    system.settings().config(), system.dynamicAccess().classLoader());
         }
     }
 
@@ -186,12 +197,19 @@ public final class NodeStarter {
         final Executor blocking = blocking();
         blocking.execute(() -> {
             try {
+                warnOfIgnoredSettings();
+                final Libraries libraries = Libraries.present();
+                libraries.check();
+                libraries.advise();
                 JvmFlags.check();
                 new NodeLaunch(system, protocolActors, terminated, replicas, journal, callbacks)
                         .open(settings, around, probe, file, blocking);
             } catch (final RuntimeException | Error e) {
-                protocolActors.completeExceptionally(e);
-                terminated.completeExceptionally(e);
+                final Throwable failure = e instanceof NoClassDefFoundError || e instanceof IncompatibleClassChangeError
+                        ? Libraries.present().explain((LinkageError) e)
+                        : e;
+                protocolActors.completeExceptionally(failure);
+                terminated.completeExceptionally(failure);
             }
         });
         return whenStarted();
@@ -242,6 +260,9 @@ public final class NodeStarter {
     /** See {@link Totemic#reload(Config)}. */
     public CompletionStage<ReloadResult> reload(final Config config) {
         final RunningSettings changeable = running;
+        if (changeable != null) {
+            IgnoredSettings.warnOfReloaded(config, system.dynamicAccess().classLoader());
+        }
         return changeable == null
                 ? CompletableFuture.completedFuture(new ReloadResult.Refused(
                         List.of("this node was not started by an application: reload the files instead")))

@@ -9,7 +9,11 @@ import io.totemic.Totemic;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.NodeMeters;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -40,8 +44,32 @@ public class TotemicAutoConfiguration {
     @Bean
     @Lazy(false)
     @ConditionalOnMissingBean
-    EmbeddedNode totemicNode(final TotemicProperties properties, final Environment environment) {
-        return ConfiguredNode.start(properties, environment.getProperty("spring.application.name", "application"));
+    EmbeddedNode totemicNode(
+            final TotemicProperties properties,
+            final Environment environment,
+            final ObjectProvider<NodeBuilderCustomizer> customizers) {
+        return ConfiguredNode.start(
+                properties,
+                environment.getProperty("spring.application.name", "application"),
+                customizers.orderedStream().toList());
+    }
+
+    /** Runs before the properties are bound, because Spring's own refusal does not say which name was meant. */
+    @Bean
+    static BeanFactoryPostProcessor totemicPropertyCheck(final Environment environment) {
+        return beans -> PropertyNames.check(environment, !isStarters(beans, "totemicNode"));
+    }
+
+    @Bean
+    static BeanPostProcessor totemicLeavesLast() {
+        return new NodeLeavesLast();
+    }
+
+    /** Whether the bean is the starter's, and not one of the application that has the same name. */
+    private static boolean isStarters(final ConfigurableListableBeanFactory beans, final String name) {
+        return beans.containsBeanDefinition(name)
+                && String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+                        .startsWith(TotemicAutoConfiguration.class.getName());
     }
 
     @Bean
@@ -121,6 +149,15 @@ public class TotemicAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(LockRegistry.class)
     static class Integration {
+        @Bean
+        static BeanFactoryPostProcessor totemicDistributedLocks() {
+            return beans -> {
+                if (isStarters(beans, "totemicLockRegistry") && beans instanceof BeanDefinitionRegistry registry) {
+                    DistributedLockRegistry.addTo(registry, "totemicLockRegistry");
+                }
+            };
+        }
+
         @Bean
         @ConditionalOnMissingBean
         LockRegistry totemicLockRegistry(final EmbeddedNode node) {

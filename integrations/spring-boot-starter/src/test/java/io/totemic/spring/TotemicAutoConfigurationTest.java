@@ -6,6 +6,7 @@ package io.totemic.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -31,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.integration.support.locks.LockRegistry;
 
 @Timeout(60)
@@ -88,6 +91,22 @@ final class TotemicAutoConfigurationTest {
     }
 
     @Test
+    void shouldLetACustomizerCompleteTheBuilder(@TempDir final Path directory) throws Exception {
+        final int port;
+        try (DatagramSocket free = new DatagramSocket(0)) {
+            port = free.getLocalPort();
+        }
+        final NodeBuilderCustomizer fromCode =
+                builder -> builder.peer(4, "127.0.0.1").key("k".repeat(128)).port(port);
+        try (ConfigurableApplicationContext context = new SpringApplicationBuilder(TotemicAutoConfiguration.class)
+                .initializers((GenericApplicationContext beans) ->
+                        beans.registerBean(NodeBuilderCustomizer.class, () -> fromCode))
+                .run("--totemic.state-directory=" + directory, "--spring.main.banner-mode=off")) {
+            assertThat(context.getBean(Totemic.class).self()).isEqualTo(NodeId.of(4));
+        }
+    }
+
+    @Test
     void shouldIgnoreAProfileThatIsNotActive(@TempDir final Path directory) throws Exception {
         Files.writeString(directory.resolve("application.conf"), "totemic.cluster.totem.token = 1234");
         Files.writeString(directory.resolve("application.properties"), """
@@ -135,7 +154,8 @@ final class TotemicAutoConfigurationTest {
         "alone=true http.token-file=a,totemic.http.address"
     })
     void shouldNameTheWrongProperty(final String properties, final String message) {
-        assertThatThrownBy(() -> start(properties)).rootCause().hasMessageContaining(message);
+        assertThat(NestedExceptionUtils.getMostSpecificCause(catchThrowable(() -> start(properties))))
+                .hasMessageContaining(message);
     }
 
     @Test

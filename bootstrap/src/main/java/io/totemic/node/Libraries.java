@@ -1,0 +1,164 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Checks the versions of the libraries that the application's build has chosen. A node would otherwise end with a bare
+ * {@code NoSuchMethodError}, perhaps only at the first write. {@code docs/compatibility.md} has the table of versions.
+ */
+@InternalApi
+public final class Libraries {
+    /** The versions with which Totemic is built. {@code LibrariesTest} compares them with the class path. */
+    static final String AERON = "1.51.0";
+
+    static final String AGRONA = "2.4.1";
+    static final String PEKKO = "1.7.0";
+
+    private static final String OLDEST_JACKSON = "2.18.0";
+    private static final Pattern NUMBERS = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})");
+
+    private static final String JACKSON_REMEDY =
+            "import com.fasterxml.jackson:jackson-bom, version 2.18 or later, in dependencyManagement";
+    private static final String PEKKO_REMEDY =
+            "import org.apache.pekko:pekko-bom_2.13:" + PEKKO + " in dependencyManagement";
+
+    /** Each artifact with a class whose package or constant has its version. */
+    private static final Map<String, String> CLASSES = Map.ofEntries(
+            Map.entry("agrona", "org.agrona.SystemUtil"),
+            Map.entry("aeron-client", "io.aeron.AeronVersion"),
+            Map.entry("aeron-driver", "io.aeron.driver.MediaDriverVersion"),
+            Map.entry("jackson-core", "com.fasterxml.jackson.core.json.PackageVersion"),
+            Map.entry("jackson-databind", "com.fasterxml.jackson.databind.cfg.PackageVersion"),
+            Map.entry("jackson-dataformat-cbor", "com.fasterxml.jackson.dataformat.cbor.PackageVersion"),
+            Map.entry("jackson-datatype-jsr310", "com.fasterxml.jackson.datatype.jsr310.PackageVersion"),
+            Map.entry("pekko-actor", "org.apache.pekko.actor.ActorPath"),
+            Map.entry("pekko-actor-typed", "org.apache.pekko.actor.typed.Signal"),
+            Map.entry("pekko-stream", "org.apache.pekko.stream.Graph"),
+            Map.entry("pekko-serialization-jackson", "org.apache.pekko.serialization.jackson.JacksonMigration"));
+
+    /** By artifact. One whose version is not known, as in a shaded jar, is absent. */
+    private final Map<String, String> versions;
+
+    Libraries(final Map<String, String> versions) {
+        this.versions = new TreeMap<>(versions);
+    }
+
+    /** Those on the class path of Totemic. */
+    public static Libraries present() {
+        final Map<String, String> versions = new TreeMap<>();
+        CLASSES.forEach(
+                (artifact, name) -> versionOf(artifact, name).ifPresent(found -> versions.put(artifact, found)));
+        return new Libraries(versions);
+    }
+
+    private static Optional<String> versionOf(final String artifact, final String className) {
+        try {
+            final Class<?> type = Class.forName(className, false, Libraries.class.getClassLoader());
+            if (className.endsWith("Version")) {
+                return Optional.of(type.getField("VERSION").get(null).toString());
+            }
+            // The manifest of a shaded jar has the title and version of the application.
+            final Package described = type.getPackage();
+            return artifact.equalsIgnoreCase(described.getImplementationTitle())
+                    ? Optional.ofNullable(described.getImplementationVersion())
+                    : Optional.empty();
+        } catch (final ReflectiveOperationException | LinkageError unknown) {
+            return Optional.empty();
+        }
+    }
+
+    Map<String, String> versions() {
+        return versions;
+    }
+
+    /**
+     * Refuses versions that are known not to work.
+     *
+     * @throws IllegalStateException with the remedy
+     */
+    public void check() {
+        final List<String> problems = new ArrayList<>();
+        if (isAnyOlder("agrona", AGRONA)) {
+            problems.add("Aeron needs Agrona " + AGRONA + " or later, but the class path has " + listOf("agrona")
+                    + ", perhaps from Pekko Cluster: add org.agrona:agrona:" + AGRONA + " to your dependencies");
+        }
+        if (of("aeron").values().stream().anyMatch(version -> compare(version, AERON) != 0)) {
+            problems.add("Totemic needs Aeron 1.51, but the class path has " + listOf("aeron")
+                    + ": add io.aeron:aeron-driver and io.aeron:aeron-client in version " + AERON
+                    + " to your dependencies");
+        }
+        if (isAnyOlder("jackson", OLDEST_JACKSON)) {
+            problems.add("Totemic needs Jackson 2.18 or later, but the class path has " + listOf("jackson") + ": "
+                    + JACKSON_REMEDY);
+        }
+        if (of("pekko").values().stream().distinct().count() > 1) {
+            problems.add("All artifacts of Pekko must have one version, but the class path has " + listOf("pekko")
+                    + ": " + PEKKO_REMEDY);
+        }
+        if (!problems.isEmpty()) {
+            throw new IllegalStateException(String.join(". ", problems));
+        }
+    }
+
+    /** Warns of versions that may work, but that nobody vouches for. */
+    void advise() {
+        if (isAnyOlder("pekko", PEKKO)) {
+            NodeLoggers.get("totemic.MAIN")
+                    .warn(
+                            "Totemic is built for Pekko {} or later, but the class path has {}: {}",
+                            PEKKO,
+                            listOf("pekko"),
+                            PEKKO_REMEDY);
+        }
+    }
+
+    /** What a start fails with if a class or method is missing although all known versions fit. */
+    public IllegalStateException explain(final LinkageError error) {
+        return new IllegalStateException(
+                "The libraries on the class path do not fit each other (" + error + "). They are " + listOf("")
+                        + ". Compare mvn dependency:tree with the table of versions in Totemic's docs/compatibility.md",
+                error);
+    }
+
+    private boolean isAnyOlder(final String family, final String oldest) {
+        return of(family).values().stream().anyMatch(version -> compare(version, oldest) < 0);
+    }
+
+    private Map<String, String> of(final String family) {
+        final Map<String, String> found = new TreeMap<>(versions);
+        found.keySet().removeIf(artifact -> !artifact.startsWith(family));
+        return found;
+    }
+
+    private String listOf(final String family) {
+        return of(family).entrySet().stream()
+                .map(each -> each.getKey() + " " + each.getValue())
+                .collect(Collectors.joining(", "));
+    }
+
+    /** By major and minor version. */
+    private static int compare(final String one, final String other) {
+        return Arrays.compare(numbersOf(one), numbersOf(other));
+    }
+
+    private static int[] numbersOf(final String version) {
+        final Matcher numbers = NUMBERS.matcher(version);
+        return numbers.lookingAt()
+                ? new int[] {Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2))}
+                : new int[] {0, 0};
+    }
+}

@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code .ci/check-projects} starts real projects with such versions. */
+final class LibrariesTest {
+    @Test
+    void shouldKnowTheVersionsOfTheBuild() {
+        assertThat(Libraries.present().versions())
+                .hasSize(11)
+                .containsEntry("agrona", Libraries.AGRONA)
+                .containsEntry("aeron-driver", Libraries.AERON)
+                .containsEntry("pekko-actor", Libraries.PEKKO);
+        Libraries.present().check();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "agrona, 1.22.0, add org.agrona:agrona:2.4",
+        "aeron-driver, 1.52.0, io.aeron:aeron-driver",
+        "aeron-client, 1.45.1, io.aeron:aeron-client",
+        "jackson-core, 2.17.3, jackson-bom",
+        "jackson-databind, 2.9.10, jackson-bom",
+        "pekko-actor-typed, 1.1.5, pekko-bom"
+    })
+    void shouldNameTheVersionAndTheRemedy(final String artifact, final String version, final String remedy) {
+        final Map<String, String> versions = new HashMap<>(Libraries.present().versions());
+        versions.put(artifact, version);
+        assertThatThrownBy(new Libraries(versions)::check)
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll(artifact + " " + version, remedy);
+    }
+}

@@ -1,0 +1,132 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import io.totemic.node.SettingNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** The names of the properties below {@code totemic}, and what to say about others. */
+final class PropertyNames {
+    /** The properties of {@link TotemicProperties} that are no maps. */
+    static final List<String> PLAIN = Stream.of(
+                    "enabled",
+                    "alone",
+                    "name",
+                    "peers",
+                    "self",
+                    "node-id",
+                    "dns.name",
+                    "dns.initial-nodes",
+                    "key-file",
+                    "key",
+                    "unencrypted",
+                    "udp-port",
+                    "state-directory",
+                    "http.address",
+                    "http.token-file")
+            .map(name -> "totemic." + name)
+            .toList();
+
+    static final String SETTINGS = "totemic.settings.";
+
+    private static final String BESIDE_OWN_NODE = " is not applied by the starter, because the application has an"
+            + " EmbeddedNode of its own. To keep the properties, use a NodeBuilderCustomizer instead";
+
+    private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("totemic");
+
+    /** Kubernetes gives each pod such variables for each service, also for one whose name begins with totemic. */
+    private static final Pattern SERVICE_LINK =
+            Pattern.compile("totemic(\\.\\w+)*\\.(service\\.(host|port)|port)([.\\[].*)?");
+
+    private final SettingNames settings = new SettingNames(PropertyNames.class.getClassLoader());
+
+    /** Whether this is a property of the starter in any spelling. The keys of its maps are not checked. */
+    static boolean isProperty(final String name) {
+        final String letters = SettingNames.lettersOf(name.replaceFirst("(\\[\\d+]|\\.\\d+)$", ""));
+        return name.startsWith(SettingNames.CLUSTER)
+                || name.startsWith(SETTINGS)
+                || name.equals("totemic.cluster")
+                || name.equals("totemic.settings")
+                || PLAIN.stream().map(SettingNames::lettersOf).anyMatch(letters::equals);
+    }
+
+    static boolean isServiceLink(final String name) {
+        return SERVICE_LINK.matcher(name).matches();
+    }
+
+    /** The name in {@code reference.conf} or {@code corosync.conf} of a setting in any spelling. */
+    Optional<String> settingOf(final String name) {
+        return settings.relaxed(name);
+    }
+
+    /** Says that a property is unknown, and which one was probably meant. */
+    String unknown(final String name) {
+        final List<String> known = new ArrayList<>(PLAIN);
+        settings.own().stream()
+                .map(own -> own.startsWith(SettingNames.CLUSTER) ? own : own.replaceFirst("^totemic\\.", SETTINGS))
+                .forEach(known::add);
+        final String letters = SettingNames.lettersOf(name).replaceFirst("^totemic", "");
+        // The environment has dots where the name has dashes.
+        final Optional<String> meant = SettingNames.nearest(name, known).or(() -> known.stream()
+                .filter(each ->
+                        letters.length() > 4 && SettingNames.lettersOf(each).endsWith(letters))
+                .findFirst());
+        return name + " is not a property of Totemic"
+                + meant.map(each -> ". Did you mean " + each + "?").orElse("");
+    }
+
+    /**
+     * Refuses an unknown property in a file or on the command line, and warns of one in the environment, which other
+     * programs use too. The node itself checks system properties.
+     *
+     * @param hasOwnNode whether the application builds the node, so that no property has an effect
+     */
+    static void check(final Environment environment, final boolean hasOwnNode) {
+        final List<String> refusals = new ArrayList<>();
+        for (final ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source instanceof IterableConfigurationPropertySource names && !isSystemProperties(source)) {
+                final boolean isEnvironment = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+                names.stream()
+                        .filter(PREFIX::isAncestorOf)
+                        .map(ConfigurationPropertyName::toString)
+                        .filter(name -> !(isEnvironment && isServiceLink(name)))
+                        .forEach(name -> {
+                            if (!isProperty(name) && !isEnvironment) {
+                                refusals.add(new PropertyNames().unknown(name));
+                            } else if (!isProperty(name)) {
+                                warn("In the environment, " + new PropertyNames().unknown(name));
+                            } else if (hasOwnNode && !name.equals("totemic.enabled")) {
+                                warn(name + BESIDE_OWN_NODE);
+                            }
+                        });
+            }
+        }
+        if (!refusals.isEmpty()) {
+            throw new IllegalStateException(String.join("\n", refusals));
+        }
+    }
+
+    private static boolean isSystemProperties(final ConfigurationPropertySource source) {
+        return source.getUnderlyingSource() instanceof PropertySource<?> named
+                && named.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+    }
+
+    private static void warn(final String finding) {
+        LoggerFactory.getLogger("totemic.MAIN").warn("{}", finding);
+    }
+}
