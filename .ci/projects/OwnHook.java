@@ -20,7 +20,8 @@ public class OwnHook {
             var ended = node.totemic().whenTerminated().toCompletableFuture().thenApply(done -> "left");
             long patience = Boolean.parseBoolean(args[0]) ? 60 : 1;
             System.out.println("at the exit: "
-                    + ended.completeOnTimeout("running", patience, TimeUnit.SECONDS).join());
+                    + ended.completeOnTimeout("running", patience, TimeUnit.SECONDS)
+                            .join());
             node.close();
         }));
         System.exit(0);

@@ -31,7 +31,8 @@ public class Shop {
 
     @Bean
     DisposableBean lastRequest(EmbeddedNode node) {
-        ConcurrentMap<Invoice, String> paid = node.map("paid", Invoice.class, String.class).asMap();
+        ConcurrentMap<Invoice, String> paid =
+                node.map("paid", Invoice.class, String.class).asMap();
         Invoice invoice = new Invoice("Ada", LocalDate.of(2026, 1, 1));
         paid.put(invoice, "paid");
         return () -> {
@@ -42,10 +43,15 @@ public class Shop {
 
     public static void main(String[] args) {
         var context = SpringApplication.run(Shop.class, args);
-        var config = context.getBean(EmbeddedNode.class).totemic().system().settings().config();
+        var config = context.getBean(EmbeddedNode.class)
+                .totemic()
+                .system()
+                .settings()
+                .config();
         System.out.println("hand-over " + config.getString("totemic.replicas.hand-over"));
         var job = new LockConfiguration(Instant.now(), "job", Duration.ofMinutes(1), Duration.ZERO);
-        System.out.println("job " + context.getBean(LockProvider.class).lock(job).isPresent());
+        System.out.println(
+                "job " + context.getBean(LockProvider.class).lock(job).isPresent());
         var lock = context.getBean(LockRegistry.class).obtain("order");
         lock.lock();
         lock.unlock();

@@ -91,7 +91,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     public Optional<SimpleLock> lock(final LockConfiguration job) {
         final String claim = ownPrefix + numbers.incrementAndGet();
         final long beganNs = System.nanoTime();
-        final LongSupplier leftNs = () -> patienceNs(job) - (System.nanoTime() - beganNs);
+        final LongSupplier leftNs = new Patience(job, beganNs);
         wanted.add(claim);
         final Optional<Place> revision =
                 attempt(Write.put(job.getName(), claim).ifAbsent().withLifetime(lifetimeOf(job)), leftNs);
@@ -105,11 +105,35 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
         return lock;
     }
 
-    /** Without {@code lockAtLeastFor}, any grant may follow another run, so only {@code lockAtMostFor} is a limit. */
-    private static long patienceNs(final LockConfiguration job) {
-        return job.getLockAtLeastFor().isZero()
-                ? Math.max(NANOSECONDS.convert(job.getLockAtMostFor()), ANSWER_MARGIN.toNanos())
-                : NANOSECONDS.convert(job.getLockAtLeastFor());
+    /**
+     * How much longer a grant counts for an attempt, in nanoseconds. While the map serves, it counts for at least the
+     * margin: otherwise a job whose {@code lockAtLeastFor} is shorter than a write would never run.
+     */
+    private final class Patience implements LongSupplier {
+        private final long atLeastNs;
+        private final long atMostNs;
+        private final long beganNs;
+        private boolean wasInterrupted;
+
+        Patience(final LockConfiguration job, final long beganNs) {
+            atLeastNs = NANOSECONDS.convert(job.getLockAtLeastFor());
+            atMostNs = NANOSECONDS.convert(job.getLockAtMostFor());
+            this.beganNs = beganNs;
+        }
+
+        @Override
+        public long getAsLong() {
+            wasInterrupted |= !claims.local().isServing();
+            return limitNs() - (System.nanoTime() - beganNs);
+        }
+
+        private long limitNs() {
+            // Without lockAtLeastFor any grant may follow another run, so nothing is gained by haste.
+            if (atLeastNs == 0) {
+                return Math.max(atMostNs, ANSWER_MARGIN.toNanos());
+            }
+            return wasInterrupted ? atLeastNs : Math.max(atLeastNs, ANSWER_MARGIN.toNanos());
+        }
     }
 
     /** Empty unless the change was made, and confirmed in time. The sweep removes a claim that is made later. */

@@ -94,10 +94,20 @@ final class TotemicLockProviderTest {
         lock(1, "first").orElseThrow().unlock();
         awaitFree("job");
 
-        // No ring answers so fast, but the claim is sent, and must be given back.
-        assertThat(lock(1, "hasty", HOUR, Duration.ofNanos(100_000))).isEmpty();
-        lock(1, "first").orElseThrow().unlock();
-        awaitFree("hasty");
+        // The node does not know yet that it is cut off, so it sends its claim.
+        cluster.isolate(1);
+        assertThat(lock(1, "sent", HOUR, Duration.ofMillis(300))).isEmpty();
+        cluster.heal();
+        while (lock(1, "back").isEmpty()) {
+            Thread.sleep(20);
+        }
+        awaitFree("sent");
+    }
+
+    @Test
+    void shouldRunAJobWhoseLockAtLeastForIsShorterThanAWrite() throws Exception {
+        openProviders();
+        assertThat(lock(1, "job", HOUR, Duration.ofNanos(100_000))).isPresent();
     }
 
     @Test
