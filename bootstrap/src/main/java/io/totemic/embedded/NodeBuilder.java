@@ -263,7 +263,7 @@ public final class NodeBuilder {
     /** Names only the key, since the value may be a secret. */
     private void warnOfReplaced(final Config others) {
         final Config given =
-                others.withFallback(ConfigFactory.defaultReferenceUnresolved()).resolve();
+                others.isResolved() ? others : others.withFallback(reference()).resolve();
 
         values.forEach((path, value) -> {
             if (given.hasPath(path)

@@ -49,6 +49,9 @@ final class PropertyNames {
 
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("totemic");
 
+    /** The maps with their keys, and a section that a file leaves empty. */
+    private static final Pattern SECTION = Pattern.compile("totemic\\.((cluster|settings)([.\\[].*)?|dns|http)");
+
     /** Kubernetes gives each pod such variables for each service, also for one whose name begins with totemic. */
     private static final Pattern SERVICE_LINK =
             Pattern.compile("totemic(\\.\\w+)*\\.(service\\.(host|port)|port)([.\\[].*)?");
@@ -58,10 +61,7 @@ final class PropertyNames {
     /** Whether this is a property of the starter in any spelling. The keys of its maps are not checked. */
     static boolean isProperty(final String name) {
         final String letters = SettingNames.lettersOf(name.replaceFirst("(\\[\\d+]|\\.\\d+)$", ""));
-        return name.startsWith(SettingNames.CLUSTER)
-                || name.startsWith(SETTINGS)
-                || name.equals("totemic.cluster")
-                || name.equals("totemic.settings")
+        return SECTION.matcher(name).matches()
                 || PLAIN.stream().map(SettingNames::lettersOf).anyMatch(letters::equals);
     }
 

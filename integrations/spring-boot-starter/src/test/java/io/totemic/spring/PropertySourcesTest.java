@@ -109,6 +109,12 @@ final class PropertySourcesTest {
                         "management", Map.of("hosts", List.of("c", "d"))));
     }
 
+    @Test
+    void shouldTakeAKeyInBrackets() {
+        final Config config = PropertyConfig.of(bind(Map.of(), Map.of("totemic.cluster[totem.cluster_name]", "a")));
+        assertThat(config.getString("totemic.cluster.totem.cluster_name")).isEqualTo("a");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "totemic.silence, totemic.cluster.totemic.silence",
