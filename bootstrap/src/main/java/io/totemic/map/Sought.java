@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -22,15 +23,22 @@ import java.util.stream.Collectors;
 final class Sought<T> {
     private final PayloadCodec<T> codec;
     private final Collection<?> objects;
+    private final Predicate<Object> isEqual;
     private Set<Bytes> forms;
 
     Sought(final PayloadCodec<T> codec, final Collection<?> objects) {
-        this.codec = codec;
-        this.objects = Objects.requireNonNull(objects, "collection");
+        this(codec, objects, Objects.requireNonNull(objects, "collection")::contains);
     }
 
+    private Sought(final PayloadCodec<T> codec, final Collection<?> objects, final Predicate<Object> isEqual) {
+        this.codec = codec;
+        this.objects = objects;
+        this.isEqual = isEqual;
+    }
+
+    /** The caller's object decides: a {@code Date} takes a {@code Timestamp} of the same millisecond for equal. */
     static <T> Sought<T> one(final PayloadCodec<T> codec, final Object object) {
-        return new Sought<>(codec, Collections.singletonList(object));
+        return new Sought<>(codec, Collections.singletonList(object), read -> Objects.equals(object, read));
     }
 
     /** Whether these bytes are one of the objects. What this node cannot read is none of them. */
@@ -46,7 +54,7 @@ final class Sought<T> {
 
     /** The same for bytes that have been decoded. */
     boolean matches(final Bytes stored, final T read) {
-        if (objects.contains(read)) {
+        if (isEqual.test(read)) {
             return true;
         }
         if (Objects.equals(read, EntryCodec.decode(codec, stored))) {

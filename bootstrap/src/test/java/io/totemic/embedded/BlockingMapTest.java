@@ -17,6 +17,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
 import io.totemic.replicated.Place;
 import java.lang.management.ManagementFactory;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -103,6 +104,11 @@ final class BlockingMapTest {
         assertThat(map.values().remove(old)).isFalse();
         assertThat(map.entrySet().remove(Map.entry("job", old))).isFalse();
         assertThat(map.replace("job", renewed, old)).isTrue();
+
+        final Map<String, Date> dates = open("dates", Date.class).asMap();
+        dates.put("job", Date.from(Instant.EPOCH));
+        assertThat(dates.remove("job", Timestamp.from(Instant.EPOCH.plusNanos(1))))
+                .isFalse();
     }
 
     @Test
