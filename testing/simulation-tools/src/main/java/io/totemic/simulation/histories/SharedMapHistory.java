@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -34,6 +35,7 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>What they see must be linearizable, with conditional writes and writes of several keys.
+ *   <li>Writers, readers and watchers are told the same version of an entry.
  *   <li>Functions that compete for a counter lose no count.
  *   <li>Nodes that serve have the same entries at the same place.
  *   <li>An entry with a lifetime lives at least that long, and ends when the cluster is healed.
@@ -74,6 +76,7 @@ final class SharedMapHistory implements History {
     private final TreeMap<NodeId, Map<String, Entry<Long>>> followed = new TreeMap<>();
     private final TreeMap<Place, Map<String, Entry<Long>>> states = new TreeMap<>();
     private final TreeMap<String, Timed> timed = new TreeMap<>();
+    private final Map<Long, Place> firstVersions = new HashMap<>();
     private final Set<Long> counted = new HashSet<>();
     private final Map<Long, Place> versions = new HashMap<>();
     private final long[] lastKnown = new long[SharedMapAct.KEYS];
@@ -213,6 +216,10 @@ final class SharedMapHistory implements History {
             mistakes.add(
                     "OneState: node " + node + " has " + entries + " at " + map.place() + ", another one " + other);
         }
+        IntStream.range(0, SharedMapAct.KEYS)
+                .mapToObj(key -> entries.get(String.valueOf(key)))
+                .filter(Objects::nonNull)
+                .forEach(entry -> checkVersion(entry.value(), entry.version()));
         final Duration longAgo = cluster.now().minus(LIFETIME);
         timed.values().removeIf(written -> written.called.compareTo(longAgo) <= 0);
         timed.forEach((key, written) -> {
@@ -286,6 +293,14 @@ final class SharedMapHistory implements History {
     /** A client has seen that this value has this version. */
     void known(final long value, final Place version) {
         versions.put(value, version);
+        checkVersion(value, version);
+    }
+
+    private void checkVersion(final long value, final Place version) {
+        final Place first = firstVersions.putIfAbsent(value, version);
+        if (first != null && !first.equals(version)) {
+            mistakes.add("Versions: value " + value + " was written once, but has " + first + " and " + version);
+        }
     }
 
     Place versionOf(final long value) {

@@ -21,8 +21,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** How late entries with a TTL end on slow links, while all nodes keep writing others. */
+@Tag("full")
 final class MapLatenessTest {
     private static final Duration TTL = Duration.ofSeconds(100);
     private static final Duration STEP = Duration.ofMillis(70);
