@@ -61,7 +61,9 @@ final class WatchersCommand extends LargeStateScenario {
                 .get(0);
         callAll(WARM_UP_CALLS, i -> map.put("other", ""));
         callAll(MANY, i -> map.put(keyOf(i), ""));
+        // Not counted: the compilers are still at work.
         beside(FEW, map);
+        beside(MANY, map);
         final List<Cost> few = new ArrayList<>();
         final List<Cost> many = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
