@@ -41,10 +41,19 @@ final class Callers {
 
     /** The same for a JOIN, unless it comes from a ring with which this one wants to merge, or which invites it. */
     boolean isJoinIgnored(final Join join, final long nowNs) {
-        return !connectivity.isWanted(join.sender())
+        return !isOfPartner(join)
                 && !connectivity.isInvitation(join, nowNs)
                 && !isCallOfMajority(join, nowNs)
                 && isIgnored(join.sender(), nowNs);
+    }
+
+    /**
+     * Whether the JOIN comes from the ring with which this one wants to merge. If that ring has chosen another partner,
+     * following it would bring nodes together that miss each other, and {@link #isCallOfMajority} would admit them.
+     */
+    private boolean isOfPartner(final Join join) {
+        return connectivity.isWanted(join.sender())
+                && (!fsm.settlesAtOnce() || join.procList().contains(fsm.self()));
     }
 
     /**

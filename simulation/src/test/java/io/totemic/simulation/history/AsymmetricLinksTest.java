@@ -125,6 +125,16 @@ final class AsymmetricLinksTest {
         }
     }
 
+    /** Two nodes that miss each other both wanted the same ring, and the one that was not chosen spoilt each merge. */
+    @Test
+    @Tag("full")
+    void shouldLetARingMergeWithOneOfTwoNodesThatWantIt() {
+        try (Simulation simulation = new Simulation()) {
+            final SimulationOptions options = new SimulationOptions(7, 20_000_000_000L, FaultProfile.SILENT_LINKS);
+            assertThat(simulation.run(407401191299L, options).violations()).isEmpty();
+        }
+    }
+
     @Test
     @Tag("full")
     void shouldComeToRestWithSilenceToo() {
