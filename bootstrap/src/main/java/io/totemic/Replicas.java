@@ -91,6 +91,35 @@ public final class Replicas {
     @InternalApi
     public record CaughtUp(boolean isSnapshot, long bytes) {}
 
+    /** Keeps a group from counting as serving while its replica serves, but the service on top of it does not yet. */
+    @InternalApi
+    public final class Delay implements AutoCloseable {
+        private final String group;
+        private volatile String reason;
+
+        private Delay(final String group, final String reason) {
+            this.group = group;
+            this.reason = reason;
+        }
+
+        /** Updates why the service does not serve; empty if it does. */
+        public void because(final String now) {
+            reason = now;
+        }
+
+        private Status applyTo(final Status status) {
+            final String now = reason;
+            return status.isServing() && status.group().equals(group) && !now.isEmpty()
+                    ? new Status(group, false, now)
+                    : status;
+        }
+
+        @Override
+        public void close() {
+            delays.remove(this);
+        }
+    }
+
     /** The registration of one replica; closed when the replica ends. */
     @InternalApi
     public final class Registration implements AutoCloseable {
@@ -195,6 +224,7 @@ public final class Replicas {
     private final RecordFiles files = new RecordFiles();
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
+    private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
     private volatile Supplier<PrimaryRule> primaryRule = () -> PrimaryRule.QUORATE;
     private volatile Executor snapshotThreads;
     private volatile Runnable onMissing = () -> {};
@@ -280,6 +310,7 @@ public final class Replicas {
         all.forEach(status -> absent.remove(status.group()));
         absent.forEach(group ->
                 all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
+        delays.forEach(delay -> all.replaceAll(delay::applyTo));
         return all.stream().sorted(Comparator.comparing(Status::group)).toList();
     }
 
@@ -392,6 +423,14 @@ public final class Replicas {
                 failures.remove(group);
             }
         };
+    }
+
+    /** Registers a service that needs more than its replica to serve, at first for this reason. */
+    @InternalApi
+    public Delay delay(final String group, final String reason) {
+        final Delay delay = new Delay(group, reason);
+        delays.add(delay);
+        return delay;
     }
 
     /** Why the replica of this group does not serve; empty if it does, or if there is none. */

@@ -227,6 +227,22 @@ public final class PendingCalls {
         return sendIf(true, call, send);
     }
 
+    /**
+     * Like {@link #callBlocking}, but beyond the limits, which the number of threads replaces. For calls that may wait
+     * for other callers: if those had to wait for room, each would wait for the other.
+     */
+    public <T> Reply<T> callBlockingWithoutLimit(final Fallback<T> fallback, final Consumer<Call<T>> send) {
+        final Call<T> call = new Call<>(new Reply<>(), 0, fallback, true);
+        return sendIf(admitWithoutLimit(call), call, send);
+    }
+
+    private synchronized boolean admitWithoutLimit(final Call<?> call) {
+        if (refusal == null) {
+            count(call);
+        }
+        return refusal == null;
+    }
+
     private <T> Reply<T> sendIf(final boolean isAdmitted, final Call<T> call, final Consumer<Call<T>> send) {
         if (isAdmitted) {
             send.accept(call);

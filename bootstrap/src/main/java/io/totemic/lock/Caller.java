@@ -13,10 +13,12 @@ import io.totemic.lock.LockTable.Withdraw;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.Absences;
+import io.totemic.replicated.Place;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.Done;
@@ -45,6 +47,10 @@ final class Caller {
     final CompletableFuture<Done> released = new CompletableFuture<>();
     final CompletableFuture<Mode> wanted = new CompletableFuture<>();
 
+    // For threads that block. The table completes these itself, so they carry no callbacks of the application.
+    final CompletableFuture<Done> over = new CompletableFuture<>();
+    private final CompletableFuture<Done> downgradeOver = new CompletableFuture<>();
+
     private final ActorRef<Command> table;
     private final String key;
     private final PendingCalls calls;
@@ -53,6 +59,8 @@ final class Caller {
     private final AtomicInteger grants = new AtomicInteger();
     private volatile Runnable onChange = () -> {};
     private volatile boolean isLost;
+    private volatile Place token;
+    private volatile boolean isDowngrading;
 
     /** Null unless the lock is granted. */
     private volatile Tenure tenure;
@@ -81,6 +89,11 @@ final class Caller {
         return confirmed != null && !isReleased.get() && !calls.isRefusing() && confirmed.isInForce();
     }
 
+    /** The token of the last grant, which a downgrade makes greater. */
+    Place token() {
+        return token;
+    }
+
     /** Which grant this is, counting those after a suspension; 0 while there is none. */
     int grant() {
         return tenure == null ? 0 : grants.get();
@@ -102,6 +115,13 @@ final class Caller {
         }
     }
 
+    /** Shares the lock from now on. Completes when readers are admitted, or when that will take longer. */
+    Future<Done> downgrade() {
+        isDowngrading = true;
+        table.tell(new LockTable.Downgrade(this));
+        return CompletableFuture.anyOf(downgradeOver, over).thenApply(either -> Done.getInstance());
+    }
+
     boolean isReleased() {
         return isReleased.get();
     }
@@ -116,10 +136,21 @@ final class Caller {
         number = requestNumber;
     }
 
+    void onDowngradeOver() {
+        if (isDowngrading) {
+            downgradeOver.complete(Done.getInstance());
+        }
+    }
+
     void on(final Event event, final Tenure current) {
         if (event instanceof LockTable.Granted granted) {
             final boolean isFirst = grants.incrementAndGet() == 1;
+            final boolean isDowngraded = !isFirst && !granted.token().equals(token);
+            token = granted.token();
             tenure = current;
+            if (isDowngraded) {
+                onDowngradeOver();
+            }
             if (isFirst) {
                 call.answer(() -> new Locks.Held(this, granted.token()), this::release);
             }
@@ -131,11 +162,13 @@ final class Caller {
             complete(wanted, waiting.mode());
         } else if (event instanceof LockTable.Suspended) {
             tenure = null;
+            onDowngradeOver();
             complete(suspended, Done.getInstance());
         } else {
             if (event instanceof LockTable.Lost) {
                 revoke();
             }
+            over.complete(Done.getInstance());
             complete(released, Done.getInstance());
         }
         onChange.run();

@@ -4,46 +4,84 @@
  */
 package io.totemic.lock;
 
+import io.totemic.calls.Deadline;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.Locks.NotHeld;
 import io.totemic.replicated.Place;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A fair, reentrant lock of the cluster that belongs to a thread. All that one {@link Locks} returns for a key are the
  * same lock.
  *
- * <p>Unlike a lock within a JVM it can be lost. Then {@link #token}, {@link #unlock} and entering it again throw
- * {@link LockLostException}; while the ring changes, they wait until that is known. Without quorum {@link #lock} waits.
- * It throws {@code IllegalStateException} if the table is closed or full, or the thread has only the read lock.
+ * <p>Unlike a lock within a JVM it can be lost. Then {@link #isHeldByCurrentThread} is false, and {@link #token},
+ * {@link #unlock} and entering it again throw {@link LockLostException}; while the ring changes, they wait until that
+ * is known. Without quorum {@link #lock} waits, and {@link #tryLock} is false.
+ *
+ * <p>All ways to take the lock throw {@code IllegalStateException} if the table is closed. {@link #lock} also does if
+ * the table is full, or the thread has only the read lock.
  */
 public final class FencedLock implements Lock {
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(2);
-    private static final Duration IN_DOUBT_MAX = Duration.ofSeconds(30);
 
-    record Holder(String key, Thread thread) {}
+    /** How long {@code tryLock} of a holder waits for the end of a change of the ring, however short its timeout is. */
+    private static final Duration REENTRY_WAIT_MIN = Duration.ofSeconds(1);
 
-    /** What a thread was granted, and how often it has entered each side. */
-    record Hold(Held held, Mode granted, Map<Mode, Integer> entries) {}
+    /** The patience of each request while the table is starting. */
+    private static final Duration START_INTERVAL = Duration.ofMillis(200);
 
-    /** A way to ask the table. */
-    private interface Request<X extends Exception> {
-        Attempt send() throws X;
+    /** How a thread waits; {@code X} is what an interrupt makes it throw. */
+    private interface Waiting<X extends Exception> {
+        Attempt request(Duration patience) throws X;
+
+        Hold.Standing confirm(Hold hold, Deadline deadline) throws X;
+    }
+
+    private final class Uninterruptibly implements Waiting<RuntimeException> {
+        @Override
+        public Attempt request(final Duration patience) {
+            return locks.acquireBlocking(key, mode, patience).join();
+        }
+
+        @Override
+        public Hold.Standing confirm(final Hold hold, final Deadline deadline) {
+            return hold.awaitUninterruptibly(deadline);
+        }
+    }
+
+    private final class Interruptibly implements Waiting<InterruptedException> {
+        Interruptibly() throws InterruptedException {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+
+        @Override
+        public Attempt request(final Duration patience) throws InterruptedException {
+            return locks.tryLock(key, mode, patience);
+        }
+
+        @Override
+        public Hold.Standing confirm(final Hold hold, final Deadline deadline) throws InterruptedException {
+            final Hold.Standing standing = hold.await(deadline);
+            if (standing == Hold.Standing.IN_DOUBT && Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return standing;
+        }
     }
 
     private final Locks locks;
-    private final Map<Holder, Hold> holds;
+    private final ThreadLocal<Map<String, Hold>> holds;
     private final String key;
     private final Mode mode;
 
-    FencedLock(final Locks locks, final Map<Holder, Hold> holds, final String key, final Mode mode) {
+    FencedLock(final Locks locks, final ThreadLocal<Map<String, Hold>> holds, final String key, final Mode mode) {
         this.locks = locks;
         this.holds = holds;
         this.key = key;
@@ -52,60 +90,81 @@ public final class FencedLock implements Lock {
 
     @Override
     public void lock() {
-        require(enter(() -> locks.acquire(key, mode, null).toCompletableFuture().join()));
+        enter(new Uninterruptibly(), null);
     }
 
     @Override
     public void lockInterruptibly() throws InterruptedException {
-        require(enterInterruptibly(null));
-    }
-
-    /** Waits for no holder, but for the answer of the cluster. */
-    @Override
-    public boolean tryLock() {
-        return enter(() -> locks.acquire(key, mode, Duration.ZERO)
-                        .toCompletableFuture()
-                        .join())
-                instanceof Held;
-    }
-
-    @Override
-    public boolean tryLock(final long timeout, final TimeUnit unit) throws InterruptedException {
-        return enterInterruptibly(Duration.ofNanos(Math.max(0, unit.toNanos(timeout)))) instanceof Held;
-    }
-
-    private Attempt enterInterruptibly(final Duration timeout) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        return enter(() -> locks.tryLock(key, mode, timeout));
-    }
-
-    private <X extends Exception> Attempt enter(final Request<X> request) throws X {
-        final Hold hold = holds.get(holder());
-        if (hold == null) {
-            final Attempt attempt = request.send();
-            if (attempt instanceof Held held) {
-                holds.put(holder(), new Hold(held, mode, new EnumMap<>(Map.of(mode, 1))));
-            }
-            return attempt;
-        }
-        if (mode == Mode.EXCLUSIVE && hold.granted == Mode.SHARED) {
-            return new Locks.NotHeld(LockTable.Reason.BUSY, "this thread has the read lock, and would wait for itself");
-        }
-        confirm(hold.held);
-        hold.entries.merge(mode, 1, Integer::sum);
-        return hold.held;
-    }
-
-    private void require(final Attempt attempt) {
-        if (attempt instanceof Locks.NotHeld refused) {
-            throw new IllegalStateException("lock " + key + " cannot be granted: " + refused.explanation());
-        }
+        enter(new Interruptibly(), null);
     }
 
     /**
-     * Leaves the lock once, and waits for its release if that was the last time.
+     * Waits for no holder, but for the answer of the cluster. On a node that is not ready yet, that includes the
+     * takeover delay after the start of the cluster.
+     */
+    @Override
+    public boolean tryLock() {
+        return enter(new Uninterruptibly(), Duration.ZERO);
+    }
+
+    /** The timeout limits the wait for other holders. The answer of the cluster is awaited as in {@link #tryLock()}. */
+    @Override
+    public boolean tryLock(final long timeout, final TimeUnit unit) throws InterruptedException {
+        return enter(new Interruptibly(), Duration.ofNanos(Math.max(0, unit.toNanos(timeout))));
+    }
+
+    /** Without a timeout, this returns true or throws. */
+    private <X extends Exception> boolean enter(final Waiting<X> waiting, final Duration timeout) throws X {
+        final Hold hold = holds.get().get(key);
+        if (hold != null && !hold.isGivenUp()) {
+            return enterAgain(hold, waiting, timeout);
+        }
+        final Attempt attempt = request(waiting, timeout);
+        if (attempt instanceof Held held) {
+            holds.get().put(key, new Hold(held, mode));
+        } else if (attempt instanceof NotHeld refused && (timeout == null || locks.isFinal(refused))) {
+            throw refusal(refused.explanation());
+        }
+        return attempt instanceof Held;
+    }
+
+    /** A free lock is not reported as taken just because the table is starting. */
+    private <X extends Exception> Attempt request(final Waiting<X> waiting, final Duration timeout) throws X {
+        final Deadline start = Deadline.after(Hold.IN_DOUBT_MAX);
+        Attempt attempt = waiting.request(timeout);
+        while (attempt instanceof NotHeld refused && refused.explanation().equals(Locks.STARTING) && !start.isOver()) {
+            attempt = waiting.request(START_INTERVAL);
+        }
+        return attempt;
+    }
+
+    private <X extends Exception> boolean enterAgain(final Hold hold, final Waiting<X> waiting, final Duration timeout)
+            throws X {
+        if (mode == Mode.EXCLUSIVE && hold.count(mode) == 0) {
+            if (timeout == null) {
+                throw refusal("this thread has the read lock, and would wait for itself");
+            }
+            return false;
+        }
+        final Duration limit = timeout == null
+                ? Hold.IN_DOUBT_MAX
+                : timeout.compareTo(REENTRY_WAIT_MIN) > 0 ? timeout : REENTRY_WAIT_MIN;
+        final Hold.Standing standing = waiting.confirm(hold, Deadline.after(limit));
+        if (standing == Hold.Standing.HELD) {
+            hold.enter(mode);
+        } else if (standing == Hold.Standing.LOST || timeout == null) {
+            throw new LockLostException(hold.held());
+        }
+        return standing == Hold.Standing.HELD;
+    }
+
+    private IllegalStateException refusal(final String explanation) {
+        return new IllegalStateException("lock " + key + " cannot be granted: " + explanation);
+    }
+
+    /**
+     * Leaves the lock once, and waits for its release if that was the last time. If the thread leaves the write lock
+     * and keeps the read lock, other readers are admitted, and the token grows.
      *
      * @throws LockLostException if it was lost; it has been left all the same
      * @throws IllegalMonitorStateException if this thread has not entered it
@@ -113,14 +172,16 @@ public final class FencedLock implements Lock {
     @Override
     public void unlock() {
         final Hold hold = own();
-        hold.entries.compute(mode, (same, count) -> count == 1 ? null : count - 1);
-        try {
-            confirm(hold.held);
-        } finally {
-            if (hold.entries.isEmpty()) {
-                holds.remove(holder());
-                hold.held.release().toCompletableFuture().join();
-            }
+        final boolean wasHeld = hold.isConfirmed();
+        hold.leave(mode);
+        if (hold.isLeft()) {
+            holds.get().remove(key);
+            hold.release();
+        } else if (mode == Mode.EXCLUSIVE && hold.count(mode) == 0 && !hold.isGivenUp()) {
+            hold.downgrade();
+        }
+        if (!wasHeld) {
+            throw new LockLostException(hold.held());
         }
     }
 
@@ -131,15 +192,36 @@ public final class FencedLock implements Lock {
      * @throws IllegalMonitorStateException if this thread has not entered it
      */
     public Place token() {
-        final Held held = own().held;
-        confirm(held);
-        return held.token();
+        final Hold hold = own();
+        if (!hold.isConfirmed()) {
+            throw new LockLostException(hold.held());
+        }
+        return hold.held().caller().token();
     }
 
-    /** Whether this thread has entered the lock, and so must unlock it, even if it is lost. */
+    /**
+     * Whether this thread holds the lock at this moment. While the ring changes, waits until that is known.
+     *
+     * <p>False after a loss is final. The thread then need not unlock: the lock is released, and the next {@link #lock}
+     * requests it anew, with a count of one. So {@code if (lock.isHeldByCurrentThread()) lock.unlock()} is safe.
+     */
     public boolean isHeldByCurrentThread() {
-        final Hold hold = holds.get(holder());
-        return hold != null && hold.entries.containsKey(mode);
+        final Hold hold = holds.get().get(key);
+        if (hold == null || hold.count(mode) == 0) {
+            return false;
+        }
+        final boolean isHeld = hold.isConfirmed();
+        if (!isHeld) {
+            // Otherwise a lock that was only suspended would return to a thread that will never unlock it.
+            hold.held().close();
+        }
+        return isHeld;
+    }
+
+    /** How often this thread has entered the lock and not left it, even if the lock is lost. Never waits. */
+    public int getHoldCount() {
+        final Hold hold = holds.get().get(key);
+        return hold == null ? 0 : hold.count(mode);
     }
 
     /** Not supported. */
@@ -148,25 +230,10 @@ public final class FencedLock implements Lock {
         throw new UnsupportedOperationException("a lock of the cluster has no conditions");
     }
 
-    private Holder holder() {
-        return new Holder(key, Thread.currentThread());
-    }
-
     private Hold own() {
-        if (!isHeldByCurrentThread()) {
+        if (getHoldCount() == 0) {
             throw new IllegalMonitorStateException("this thread does not hold lock " + key);
         }
-        return holds.get(holder());
-    }
-
-    /** A lease begins and ends without an event, so this looks again and again. */
-    private static void confirm(final Held held) {
-        final long endNs = System.nanoTime() + IN_DOUBT_MAX.toNanos();
-        while (!held.isHeld()) {
-            if (held.caller().grant() == 0 || System.nanoTime() - endNs > 0) {
-                throw new LockLostException(held);
-            }
-            LockSupport.parkNanos(LOOK_INTERVAL.toNanos());
-        }
+        return holds.get().get(key);
     }
 }

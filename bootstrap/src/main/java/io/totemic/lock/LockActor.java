@@ -26,7 +26,6 @@ import io.totemic.lock.DistributedLock.Watched;
 import io.totemic.lock.core.LockEffect;
 import io.totemic.lock.core.LockRequests;
 import io.totemic.lock.core.LockState;
-import io.totemic.lock.core.Owner;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.quorum.VoteQuorum;
@@ -43,6 +42,7 @@ import io.totemic.replicated.Role;
 import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +77,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private final LockRequests requests = new LockRequests();
     private final Effects<LockEffect> effects = new Effects<>();
     private final TreeMap<Long, ActorRef<Event>> owners = new TreeMap<>();
+    private final Map<ActorRef<?>, Long> numbers = new HashMap<>();
     private final List<ActorRef<State>> subscribers = new ArrayList<>();
     private State known = new State(Role.SUSPENDED, null, 0);
     private final RingWatch<Command> watch;
@@ -189,6 +190,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         hasEnded = true;
         owners.values().forEach(owner -> owner.tell(new Lost()));
         owners.clear();
+        numbers.clear();
         holders.close();
         return this;
     }
@@ -206,20 +208,20 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         if (hasEnded) {
             // Not at once, because owners answer a loss with the next request.
             getContext().scheduleOnce(COMPARE_AGAIN_AFTER, acquire.owner(), new Lost());
-        } else if (!owners.containsValue(acquire.owner())) {
+        } else if (!numbers.containsKey(acquire.owner())) {
             getContext().watchWith(acquire.owner(), new ClientEnded(acquire.owner()));
             final long requestNumber = requests.onAcquire(effects);
             owners.put(requestNumber, acquire.owner());
+            numbers.put(acquire.owner(), requestNumber);
         }
         return applied();
     }
 
     private Behavior<Command> release(final ActorRef<?> owner) {
-        for (final Map.Entry<Long, ActorRef<Event>> entry : owners.entrySet()) {
-            if (entry.getValue().equals(owner)) {
-                requests.onRelease(entry.getKey(), effects);
-                holders.onOver(entry.getKey());
-            }
+        final Long number = numbers.get(owner);
+        if (number != null) {
+            requests.onRelease(number, effects);
+            holders.onOver(number);
         }
         return applied();
     }
@@ -227,7 +229,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private Behavior<Command> onNews() {
         switch (watch.standing()) {
             case IN_FORCE -> {
-                requests.onState(view.state(), view.self(), effects);
+                requests.onState(view.state(), view.place(), view.self(), effects);
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
                 }
@@ -244,11 +246,11 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             return;
         }
         final boolean isOutdated = view.isServing() && !watch.isSameRing();
-        final List<Owner> queue = view.state().queue();
+
         final State now = new State(
                 isOutdated ? Role.SUSPENDED : view.role(),
-                queue.isEmpty() ? null : queue.get(0).replica().node(),
-                Math.max(0, queue.size() - 1));
+                view.state().holder().map(owner -> owner.replica().node()).orElse(null),
+                view.state().waiting());
         if (!now.equals(known)) {
             known = now;
             subscribers.forEach(subscriber -> subscriber.tell(known));
@@ -267,7 +269,9 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
 
     @Override
     public void compareLater(final LockEffect.CompareLater effect) {
-        timers.startSingleTimer(Compare.class, new Compare(), COMPARE_AGAIN_AFTER);
+        if (!timers.isTimerActive(Compare.class)) {
+            timers.startSingleTimer(Compare.class, new Compare(), COMPARE_AGAIN_AFTER);
+        }
     }
 
     @Override
@@ -287,13 +291,19 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     @Override
     public void notifyLost(final LockEffect.TellLost effect) {
         LOCK.info("{}: passed to others, its holder on this node has lost it", name);
-        owners.remove(effect.requestNumber()).tell(new Lost());
+        forget(effect.requestNumber()).tell(new Lost());
         holders.onOver(effect.requestNumber());
     }
 
     @Override
     public void notifyReleased(final LockEffect.TellReleased effect) {
         LOCK.info("{}: given up on this node", name);
-        owners.remove(effect.requestNumber()).tell(new Released());
+        forget(effect.requestNumber()).tell(new Released());
+    }
+
+    private ActorRef<Event> forget(final long number) {
+        final ActorRef<Event> owner = owners.remove(number);
+        numbers.remove(owner);
+        return owner;
     }
 }

@@ -42,7 +42,7 @@ import org.apache.pekko.actor.typed.Behavior;
  *       describes. After the loss of a node, only the locks that it held wait for the takeover delay.
  * </ul>
  *
- * <p>The locks are in memory, about 600 bytes of heap each. Their encoded table has at most 64 MiB.
+ * <p>The locks are in memory, about 750 bytes of heap each. Their encoded table has at most 64 MiB.
  *
  * <p>Quorum means a primary ring here: one with a majority of the nodelist's votes. With {@code totemic { fencing:
  * external }} any quorate ring grants, also each half under {@code two_node}. Then only that fencing keeps holders
@@ -78,8 +78,9 @@ public final class LockTable {
      * the same lock are ignored.
      *
      * @param key names the lock; 1 to 1024 characters
-     * @param patience how long the owner waits, by the clock of its node; {@link Duration#ZERO} if it wants the lock
-     *     only if nobody has it or waits for it; null if it waits as long as necessary
+     * @param patience how long the owner waits for others, by the clock of its node; {@link Duration#ZERO} if it wants
+     *     the lock only if nobody has it or waits for it; null if it waits as long as necessary. The answer of the
+     *     cluster is awaited for up to 5 s even if the patience is shorter
      */
     public record Acquire(String key, Mode mode, Duration patience, ActorRef<Event> owner) implements Command {
 
@@ -136,6 +137,10 @@ public final class LockTable {
     record Watched(RingWatch.Signal signal) implements Command {}
 
     record Compare() implements Command {}
+
+    record Timeout(long requestNumber, Duration restForAnswer) implements Command {}
+
+    record Downgrade(Caller caller) implements Command {}
 
     record PatienceOver(long requestNumber) implements Command {}
 

@@ -39,6 +39,7 @@ import io.totemic.lock.core.TableRequests;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.VoteQuorum;
@@ -85,7 +86,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
 
-    /** How long a request that waits for no holder still waits for the replicas. */
+    /** How long a request waits for the answer of the replicas, however short its patience with other holders is. */
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
 
     /** Pekko's timers accept no more than 248 days. */
@@ -115,6 +116,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
     private final RingWatch<Command> watch;
     private final Absences absences;
+    private final Replicas.Delay readiness;
     private Observation<TableState> observed;
     private View<TableState> view;
     private Caller.Tenure tenure;
@@ -141,6 +143,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         watch = new RingWatch<>(node, delay, timers, Watched::new);
         this.node = node;
         requests.onAgreeing();
+        readiness = node.replicas().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
         holders = new Holders(context, node, new Leaving(), Receipt::new);
         final ActorRef<Command> self = context.getSelf();
         absences = new Absences(() -> self.tell(new LockTable.StoodAside()));
@@ -186,6 +189,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         requests.onStopped(effects);
         applyEffects();
         holders.close();
+        readiness.close();
     }
 
     private void vacate(final String reason) {
@@ -226,6 +230,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         } else if (message instanceof Watched watched) {
             watch.on(watched.signal());
             onNews();
+        } else if (message instanceof LockTable.Timeout timeout) {
+            onTimeout(timeout);
+        } else if (message instanceof LockTable.Downgrade downgrade) {
+            onDowngrade(downgrade.caller());
         } else if (message instanceof PatienceOver over) {
             requests.onPatienceOver(over.requestNumber(), effects);
         } else if (message instanceof OwnerEnded ended) {
@@ -310,8 +318,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     /** A caller does not wait for quorum to hear of its release: the lock is released then, or has passed on. */
     private void withdraw(final Caller caller) {
-        final Claim claim = claims.get(caller.number());
-        if (claim == null || !caller.equals(claim.caller)) {
+        if (!isOpen(caller)) {
             return;
         }
         if ((caller.grant() == 0 && !caller.isLost()) || watch.standing() == RingWatch.Standing.SUSPENDED) {
@@ -349,12 +356,42 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, effects);
         claims.put(number, claim);
         if (patience != null && patience.compareTo(PATIENCE_MAX) < 0) {
-            timers.startSingleTimer(number, new PatienceOver(number), isPatient ? patience : ANSWERED_WITHIN);
+            final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
+            timers.startSingleTimer(
+                    number,
+                    isShort ? new LockTable.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new PatienceOver(number),
+                    isPatient ? patience : ANSWERED_WITHIN);
         }
         return number;
     }
 
+    private void onTimeout(final LockTable.Timeout timeout) {
+        final long number = timeout.requestNumber();
+        timers.startSingleTimer(number, new PatienceOver(number), timeout.restForAnswer());
+        requests.onTimeout(number, effects);
+    }
+
+    private void onDowngrade(final Caller caller) {
+        final boolean isOpen = isOpen(caller);
+        if (isOpen) {
+            requests.onDowngrade(caller.number(), effects);
+        }
+        if (!isOpen || !canDowngrade() || watch.standing() == RingWatch.Standing.SUSPENDED) {
+            caller.onDowngradeOver();
+        }
+    }
+
+    private boolean canDowngrade() {
+        return observed != null && observed.capabilities().has(Capability.LOCK_DOWNGRADES);
+    }
+
+    private boolean isOpen(final Caller caller) {
+        final Claim claim = claims.get(caller.number());
+        return claim != null && caller.equals(claim.caller);
+    }
+
     private void onNews() {
+        readiness.because(whyNotReady());
         if (tenure == null && watch.isStarting()) {
             // The first request must not be refused just because the table was opened a moment ago.
             return;
@@ -362,6 +399,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         switch (watch.standing()) {
             case IN_FORCE -> {
                 final Effects<TableEffect> compared = new Effects<>();
+                requests.onCanDowngrade(canDowngrade());
                 requests.onState(view.state(), view.place(), view.self(), compared);
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
@@ -375,6 +413,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));
+                    if (!canDowngrade()) {
+                        callers().forEach(Caller::onDowngradeOver);
+                    }
                 }
             }
             case AGREEING -> requests.onAgreeing();
@@ -383,6 +424,20 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 callers().stream().filter(Caller::isReleased).forEach(this::withdraw);
             }
         }
+    }
+
+    /** Why a free lock would not be granted although the replica serves; empty if it would be. */
+    private String whyNotReady() {
+        if (name.startsWith(LeaderElection.TABLE_PREFIX)) {
+            // Candidates wait in any case, and an election that is opened late must not make all nodes unready.
+            return "";
+        }
+        if (view == null || view.state().isStarting()) {
+            return Locks.STARTING;
+        }
+        return watch.standing() == RingWatch.Standing.IN_FORCE
+                ? ""
+                : watch.delayOfLease().orElse("the lock table is not in force yet");
     }
 
     private void onAnswered(final Answered answered) {
@@ -415,6 +470,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     @Override
     public void askRelease(final TableEffect.AskRelease effect) {
         ask(new Change(Kind.RELEASE, effect.requestNumber(), effect.key(), Place.NONE));
+    }
+
+    @Override
+    public void askDowngrade(final TableEffect.AskDowngrade effect) {
+        ask(new Change(Kind.DOWNGRADE, effect.requestNumber(), effect.key(), effect.token()));
     }
 
     @Override
@@ -477,6 +537,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             case RELEASED -> new LockTable.Released(key);
             case BUSY -> new LockTable.NotGranted(key, Reason.BUSY, "others hold the lock or wait for it");
             case TAKEOVER -> new LockTable.NotGranted(key, Reason.NOT_SERVING, Locks.TAKEOVER);
+            case STARTING -> new LockTable.NotGranted(key, Reason.NOT_SERVING, Locks.STARTING);
             case SUSPENDED_TABLE -> notServing(key);
             case FULL -> new LockTable.NotGranted(key, Reason.FULL, "the table has reached its maximum size");
         };
@@ -485,7 +546,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private static boolean isLast(final Notice notice) {
         return switch (notice) {
             case GRANTED, SUSPENDED, WANTED_SHARED, WANTED_ALONE -> false;
-            case LOST, RELEASED, BUSY, TAKEOVER, SUSPENDED_TABLE, FULL -> true;
+            case LOST, RELEASED, BUSY, TAKEOVER, STARTING, SUSPENDED_TABLE, FULL -> true;
         };
     }
 

@@ -36,7 +36,9 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
         /** Release the lock. */
         RELEASE(5),
         /** All holders that were lost up to a place have stopped. */
-        SETTLE(6);
+        SETTLE(6),
+        /** Share the lock that is held alone; needs {@link io.totemic.protocol.Capability#LOCK_DOWNGRADES}. */
+        DOWNGRADE(7);
 
         private final int code;
 
@@ -59,7 +61,7 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
      *
      * @param requestNumber of the owner on the sending replica; 0 for {@link Kind#SETTLE}
      * @param key of the lock; empty for {@link Kind#SETTLE}
-     * @param until only for {@link Kind#SETTLE}
+     * @param until for {@link Kind#SETTLE}; for {@link Kind#DOWNGRADE} the token of the holder
      */
     record Change(Kind kind, long requestNumber, String key, Place until) {}
 
@@ -123,6 +125,7 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
                     case TAKE -> state.acquire(change.key, owner, false, true, place);
                     case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, place);
                     case RELEASE -> state.release(change.key, owner, place);
+                    case DOWNGRADE -> state.downgrade(change.key, owner, change.until, place);
                     case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
                 };
         return new Applied<>(changed.state(), changed.outcome());

@@ -7,6 +7,7 @@ package io.totemic.lock;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.calls.Grant;
+import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.LockTable.Attach;
@@ -17,12 +18,12 @@ import io.totemic.lock.LockTable.Reason;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,7 +31,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 /**
  * The locks of a {@link LockTable} for code that is no actor.
  *
- * <p>Safe from any thread. Every future completes, on a thread that may block. At most 32 768 calls are pending.
+ * <p>Safe from any thread. Every future completes, on a thread that may block. At most 32 768 futures are pending.
  */
 public final class Locks implements AutoCloseable {
     static final String STOPPED = "the lock table has stopped";
@@ -38,10 +39,13 @@ public final class Locks implements AutoCloseable {
     static final String TAKEOVER =
             "nobody holds the lock, but an earlier holder may not know that before the takeover delay is over";
 
+    static final String STARTING =
+            "the lock table has just begun, and grants nothing before the takeover delay is over";
+
     private final ActorRef<Command> table;
     private final PendingCalls calls = new PendingCalls();
     private final Runnable onClose;
-    private final Map<FencedLock.Holder, FencedLock.Hold> holds = new ConcurrentHashMap<>();
+    private final ThreadLocal<Map<String, Hold>> holds = ThreadLocal.withInitial(HashMap::new);
 
     /** The locks of the table on this node. Keep this object as long as the table. */
     public Locks(final ActorRef<Command> table) {
@@ -87,7 +91,7 @@ public final class Locks implements AutoCloseable {
 
         /** Whether the table serves, and only the takeover delay was in the way. */
         public boolean isTakeoverPending() {
-            return TAKEOVER.equals(explanation);
+            return TAKEOVER.equals(explanation) || STARTING.equals(explanation);
         }
 
         @Override
@@ -192,25 +196,41 @@ public final class Locks implements AutoCloseable {
                 held.close();
             }
         });
-        return calls.call(
-                grant,
-                0,
-                (cause, explanation) ->
-                        new NotHeld(cause == PendingCalls.Cause.FULL ? Reason.FULL : Reason.NOT_SERVING, explanation),
-                call -> {
-                    final Caller caller = new Caller(table, key, calls, call);
-                    call.reply().onAbandoned(caller::release);
-                    table.tell(new LockTable.Call(caller, mode, patience));
-                });
+        return calls.call(grant, 0, Locks::unanswered, call -> send(call, key, mode, patience));
+    }
+
+    /** The same for a thread that goes on to wait for the answer. The table itself completes the future. */
+    CompletableFuture<Attempt> acquireBlocking(final String key, final Mode mode, final Duration patience) {
+        LockTable.check(key, patience);
+        Objects.requireNonNull(mode, "mode");
+        return calls.callBlockingWithoutLimit(Locks::unanswered, call -> send(call, key, mode, patience));
+    }
+
+    private static Attempt unanswered(final PendingCalls.Cause cause, final String explanation) {
+        return new NotHeld(cause == PendingCalls.Cause.FULL ? Reason.FULL : Reason.NOT_SERVING, explanation);
+    }
+
+    private void send(
+            final PendingCalls.Call<Attempt> call, final String key, final Mode mode, final Duration patience) {
+        final Caller caller = new Caller(table, key, calls, call);
+        call.reply().onAbandoned(caller::release);
+        table.tell(new LockTable.Call(caller, mode, patience));
+    }
+
+    /** Whether the request was refused because no lock will ever be granted here again. */
+    boolean isFinal(final NotHeld refused) {
+        return refused.reason() == Reason.NOT_SERVING
+                && (isClosed() || List.of(CLOSED, STOPPED, NodeUsers.ENDED).contains(refused.explanation()));
     }
 
     /**
-     * Like {@link #acquire}, but waits for the answer.
+     * Like {@link #acquire}, but waits for the answer. Needs no thread for callbacks, and is not refused because too
+     * many calls are pending.
      *
      * @throws InterruptedException if the thread is interrupted; it does not hold the lock then
      */
     public Attempt tryLock(final String key, final Mode mode, final Duration patience) throws InterruptedException {
-        final CompletableFuture<Attempt> attempt = acquire(key, mode, patience).toCompletableFuture();
+        final CompletableFuture<Attempt> attempt = acquireBlocking(key, mode, patience);
         try {
             return attempt.get();
         } catch (final InterruptedException e) {

@@ -87,7 +87,9 @@ public enum Capability {
     /** Writers of a map give way to a function that has lost against them. */
     TURNS_AT_KEYS(22),
     /** Maps spell their keys without the mapper settings of the application, and find all other spellings. */
-    FIXED_KEYS(23);
+    FIXED_KEYS(23),
+    /** The holder of a lock of a table can go on to share it. */
+    LOCK_DOWNGRADES(24);
 
     private final int number;
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The keys that were changed last, so that a node with ten thousand locks does not have to compare all of them after
+ * The requests that were changed last, so that a node with ten thousand of them does not have to compare them all after
  * each change. Immutable.
  *
  * @param after all later changes are known
@@ -25,8 +25,16 @@ record LastChanges(Place after, Change newer, Change older, int newerCount) {
     /** After all places: no change is known. */
     static final LastChanges UNKNOWN = none(new Place(-1, -1));
 
-    /** A changed key, linked to the one before it. */
-    record Change(String key, Place at, Change before) {}
+    /**
+     * What a change has touched.
+     *
+     * @param owner whose request was added, removed or downgraded
+     * @param isNewsForHolders see {@link WaitingLine#isNewsForHolders}
+     */
+    record Touched(String key, Owner owner, boolean isNewsForHolders) {}
+
+    /** A change, linked to the one before it. */
+    record Change(Touched touched, Place at, Change before) {}
 
     /** Nothing is known: {@code now} and everything before it may have changed any key. */
     static LastChanges none(final Place now) {
@@ -34,27 +42,27 @@ record LastChanges(Place after, Change newer, Change older, int newerCount) {
     }
 
     /** A copy with one more change. */
-    LastChanges with(final String key, final Place now) {
+    LastChanges with(final Touched touched, final Place now) {
         if (this.equals(UNKNOWN)) {
             return none(now);
         }
         if (newerCount < NEWER_MAX) {
-            return new LastChanges(after, new Change(key, now, newer), older, newerCount + 1);
+            return new LastChanges(after, new Change(touched, now, newer), older, newerCount + 1);
         }
-        return new LastChanges(older == null ? after : older.at, new Change(key, now, null), newer, 1);
+        return new LastChanges(older == null ? after : older.at, new Change(touched, now, null), newer, 1);
     }
 
-    /** The keys that were changed after {@code seen}; null if that is not known, so that any may have been. */
-    List<String> since(final Place seen) {
+    /** What was changed after {@code seen}; null if that is not known, so that anything may have been. */
+    List<Touched> since(final Place seen) {
         if (seen.compareTo(after) < 0) {
             return null;
         }
-        final List<String> keys = new ArrayList<>();
+        final List<Touched> all = new ArrayList<>();
         for (final Change chain : new Change[] {newer, older}) {
             for (Change each = chain; each != null && each.at.compareTo(seen) > 0; each = each.before) {
-                keys.add(each.key);
+                all.add(each.touched);
             }
         }
-        return keys;
+        return all;
     }
 }

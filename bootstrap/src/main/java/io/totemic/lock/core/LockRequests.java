@@ -8,7 +8,10 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Compares the requests for a lock on one node with the replicated state of the lock, and determines what to ask the
@@ -43,6 +46,7 @@ public final class LockRequests {
     private final TreeMap<Long, LockRequest> requests = new TreeMap<>();
     private GroupMember self;
     private LockState state = LockState.FREE;
+    private Place compared = Place.NONE;
     private boolean isInForce;
     private boolean isSettled;
     private boolean isLeaving;
@@ -52,7 +56,7 @@ public final class LockRequests {
     public long onAcquire(final Effects<LockEffect> out) {
         numbers++;
         requests.put(numbers, new LockRequest());
-        compare(out);
+        compare(numbers, out);
         return numbers;
     }
 
@@ -61,16 +65,28 @@ public final class LockRequests {
         final LockRequest request = requests.get(number);
         if (request != null) {
             request.stage = Stage.RELEASING;
-            compare(out);
+            compare(number, out);
         }
     }
 
-    /** The lock has this state, which is in force. {@code newSelf} is the replica of this node. */
-    public void onState(final LockState newState, final GroupMember newSelf, final Effects<LockEffect> out) {
+    /**
+     * The lock has this state, which is in force.
+     *
+     * @param now the place of its last change
+     * @param newSelf the replica of this node
+     */
+    public void onState(
+            final LockState newState, final Place now, final GroupMember newSelf, final Effects<LockEffect> out) {
+        final Optional<List<Owner>> changed = isInForce ? newState.changedSince(compared) : Optional.empty();
         state = newState;
+        compared = now;
         self = newSelf;
         isInForce = true;
-        compare(out);
+        if (changed.isPresent()) {
+            compareOwn(Stream.concat(changed.get().stream(), state.holder().stream()), out);
+        } else {
+            compare(out);
+        }
     }
 
     /** The replicas on this ring are agreeing again: nothing changes until they have. */
@@ -105,7 +121,7 @@ public final class LockRequests {
     public void onSettled(final Effects<LockEffect> out) {
         if (isInForce) {
             isSettled = true;
-            compare(out);
+            compareOwn(state.holder().stream(), out);
         }
     }
 
@@ -119,7 +135,7 @@ public final class LockRequests {
             request.isAsking = false;
             if (isDone) {
                 // Asking twice is harmless.
-                compare(out);
+                compare(number, out);
             } else {
                 out.add(new LockEffect.CompareLater());
             }
@@ -128,24 +144,33 @@ public final class LockRequests {
 
     /** Compares the requests with the state again. */
     public void compare(final Effects<LockEffect> out) {
-        if (!isInForce) {
-            return;
-        }
-        for (final Owner owner : state.queue()) {
-            if (owner.replica().equals(self)) {
-                requests.computeIfAbsent(owner.requestNumber(), number -> {
-                    final LockRequest late = new LockRequest();
-                    late.stage = Stage.OVER;
-                    return late;
-                });
-            }
-        }
-        for (final long number : List.copyOf(requests.keySet())) {
-            compare(number, requests.get(number), out);
+        if (isInForce) {
+            compareOwn(
+                    Stream.concat(
+                            state.queue().stream(), requests.keySet().stream().map(number -> new Owner(self, number))),
+                    out);
         }
     }
 
-    private void compare(final long number, final LockRequest request, final Effects<LockEffect> out) {
+    /** Compares those of these requests that are of this node, in the order of their numbers. */
+    private void compareOwn(final Stream<Owner> owners, final Effects<LockEffect> out) {
+        final TreeSet<Long> own = new TreeSet<>();
+        owners.filter(owner -> owner.replica().equals(self)).forEach(owner -> own.add(owner.requestNumber()));
+        for (final long number : own) {
+            if (!requests.containsKey(number) && state.contains(new Owner(self, number))) {
+                final LockRequest late = new LockRequest();
+                late.stage = Stage.OVER;
+                requests.put(number, late);
+            }
+            compare(number, out);
+        }
+    }
+
+    private void compare(final long number, final Effects<LockEffect> out) {
+        final LockRequest request = requests.get(number);
+        if (request == null || !isInForce) {
+            return;
+        }
         final Owner owner = new Owner(self, number);
         switch (request.stage) {
             case WAITING -> {

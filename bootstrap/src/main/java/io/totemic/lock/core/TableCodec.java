@@ -4,7 +4,7 @@
  */
 package io.totemic.lock.core;
 
-import io.totemic.lock.core.LockQueue.Wish;
+import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -33,8 +33,8 @@ public final class TableCodec {
             put(buffer, queue.token());
             put(buffer, queue.lostAt());
             buffer.put((byte) (queue.isLostAlone() ? 1 : 0));
-            buffer.putInt(queue.wishes().size());
-            for (final Wish wish : queue.wishes()) {
+            buffer.putInt(queue.line().size());
+            for (final Wish wish : queue.line().stream().toList()) {
                 buffer.putInt(wish.owner().replica().node().value())
                         .putInt(wish.owner().replica().number())
                         .putLong(wish.owner().requestNumber())
@@ -67,7 +67,7 @@ public final class TableCodec {
                 final GroupMember replica = new GroupMember(new NodeId(buffer.getInt()), buffer.getInt());
                 wishes.add(new Wish(new Owner(replica, buffer.getLong()), buffer.get() != 0));
             }
-            queues.put(key, new LockQueue(wishes, token, lostAt, isLostAlone));
+            queues.put(key, new LockQueue(WaitingLine.of(wishes), token, lostAt, isLostAlone));
         }
         return TableState.received(queues, life, pastUntil);
     }

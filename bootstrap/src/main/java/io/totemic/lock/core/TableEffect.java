@@ -30,6 +30,8 @@ public sealed interface TableEffect {
         BUSY,
         /** Nobody holds the lock, but a lost holder may not have noticed that yet. */
         TAKEOVER,
+        /** The lock is free, but holders of an earlier life of the table may not have noticed that yet. */
+        STARTING,
         /** The table was not in force for as long as the owner would wait. */
         SUSPENDED_TABLE,
         /** The table has reached its maximum size. */
@@ -49,6 +51,14 @@ public sealed interface TableEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.askRelease(this);
+        }
+    }
+
+    /** Have the replicas share the lock that this owner holds alone under this token, and pass on the answer. */
+    record AskDowngrade(long requestNumber, String key, Place token) implements TableEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.askDowngrade(this);
         }
     }
 
@@ -87,6 +97,9 @@ public sealed interface TableEffect {
 
         /** See {@link AskRelease}. */
         void askRelease(AskRelease effect);
+
+        /** See {@link AskDowngrade}. */
+        void askDowngrade(AskDowngrade effect);
 
         /** See {@link AskSettle}. */
         void askSettle(AskSettle effect);

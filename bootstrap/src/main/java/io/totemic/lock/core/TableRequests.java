@@ -4,15 +4,14 @@
  */
 package io.totemic.lock.core;
 
-import io.totemic.lock.core.LockQueue.Wish;
 import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -43,13 +42,18 @@ public final class TableRequests {
 
     private static final class Request {
         private final String key;
-        private final boolean isShared;
-        private final boolean isPatient;
+        private boolean isShared;
+        private boolean isPatient;
         private Stage stage = Stage.WAITING;
         private Place token;
         private boolean isAsking;
         private boolean isInterrupted;
         private boolean isWanted;
+
+        /** Whether the request has been seen in the queue. */
+        private boolean hasArrived;
+
+        private boolean isDowngrading;
 
         private Request(final String key, final boolean isShared, final boolean isPatient) {
             this.key = key;
@@ -59,7 +63,7 @@ public final class TableRequests {
     }
 
     private final TreeMap<Long, Request> requests = new TreeMap<>();
-    private final TreeMap<String, TreeSet<Long>> numbersOf = new TreeMap<>();
+
     private GroupMember self;
     private TableState state = TableState.EMPTY;
     private Place compared = Place.NONE;
@@ -68,6 +72,7 @@ public final class TableRequests {
     private boolean isAgreeing;
     private boolean isSettling;
     private boolean isLeaving;
+    private boolean canDowngrade;
     private long numbers;
 
     /**
@@ -78,9 +83,10 @@ public final class TableRequests {
      */
     public long onAcquire(
             final String key, final boolean isShared, final boolean isPatient, final Effects<TableEffect> out) {
-        final long number = add(new Request(key, isShared, isPatient));
+        final long number = ++numbers;
+        requests.put(number, new Request(key, isShared, isPatient));
         if (isInForce) {
-            compare(key, out);
+            compare(number, out);
         } else if (!isAgreeing && !isPatient) {
             end(number, Notice.SUSPENDED_TABLE, out);
         }
@@ -92,7 +98,7 @@ public final class TableRequests {
         final Request request = requests.get(number);
         if (request != null && request.stage != Stage.OVER) {
             request.stage = Stage.RELEASING;
-            compareIfInForce(request.key, out);
+            compareIfInForce(number, out);
         }
     }
 
@@ -101,7 +107,34 @@ public final class TableRequests {
         final Request request = requests.get(number);
         if (request != null && request.stage != Stage.OVER) {
             end(number, Notice.RELEASED, out);
-            compareIfInForce(request.key, out);
+            compareIfInForce(number, out);
+        }
+    }
+
+    /** Whether all replicas on the ring understand a downgrade. Until they do, the lock stays exclusive. */
+    public void onCanDowngrade(final boolean isUnderstood) {
+        canDowngrade = isUnderstood;
+    }
+
+    /** The holder shares the lock from now on. It is notified of a grant with a new token when readers are admitted. */
+    public void onDowngrade(final long number, final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        if (request != null && !request.isShared) {
+            request.isDowngrading = true;
+            compareIfInForce(number, out);
+        }
+    }
+
+    /**
+     * The owner waits no longer for other holders. If the replicas have not answered its request yet, it still waits
+     * for that, as one does that is not patient.
+     */
+    public void onTimeout(final long number, final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        if (request != null && !request.hasArrived && (isInForce || isAgreeing)) {
+            request.isPatient = false;
+        } else {
+            onPatienceOver(number, out);
         }
     }
 
@@ -110,17 +143,21 @@ public final class TableRequests {
         final Request request = requests.get(number);
         if (request != null && request.stage == Stage.WAITING) {
             end(number, isInForce ? obstacleOf(number, request) : Notice.SUSPENDED_TABLE, out);
-            compareIfInForce(request.key, out);
+            compareIfInForce(number, out);
         }
     }
 
     private Notice obstacleOf(final long number, final Request request) {
         final LockQueue queue = state.queue(request.key);
-        final boolean isUnanswered = queue.indexOf(new Owner(self, number)) < 0 && queue.isFreeFor(request.isShared);
+        final boolean isUnanswered =
+                !queue.line().contains(new Owner(self, number)) && queue.isFreeFor(request.isShared);
         return isUnanswered ? Notice.SUSPENDED_TABLE : busyOrTakeover(request);
     }
 
     private Notice busyOrTakeover(final Request request) {
+        if (state.isStarting()) {
+            return Notice.STARTING;
+        }
         return state.isUncontested(state.queue(request.key), request.isShared) ? Notice.BUSY : Notice.TAKEOVER;
     }
 
@@ -145,14 +182,14 @@ public final class TableRequests {
         if (!isInForce) {
             requests.values().forEach(request -> request.isInterrupted = true);
         }
-        final List<String> changed = isInForce ? state.changedSince(compared) : null;
+        final List<LastChanges.Touched> changed = isInForce ? state.changedSince(compared) : null;
         isInForce = true;
         isAgreeing = false;
         if (changed == null) {
             compareAll(out);
         } else {
             compared = now;
-            new TreeSet<>(changed).forEach(key -> compare(key, out));
+            compareTouched(changed, out);
         }
     }
 
@@ -221,98 +258,90 @@ public final class TableRequests {
         if (outcome == null) {
             out.add(new TableEffect.CompareLater());
         } else if (request.stage == Stage.WAITING) {
-            if (outcome == Outcome.BUSY || outcome == Outcome.FULL) {
-                end(number, outcome == Outcome.BUSY ? busyOrTakeover(request) : Notice.FULL, out);
-                compareIfInForce(request.key, out);
+            if (outcome != Outcome.QUEUED && outcome != Outcome.GONE) {
+                end(
+                        number,
+                        switch (outcome) {
+                            case FULL -> Notice.FULL;
+                            case STARTING -> Notice.STARTING;
+                            default -> busyOrTakeover(request);
+                        },
+                        out);
+                compareIfInForce(number, out);
             } else if (request.isInterrupted) {
                 // The request may have been removed again, and that state may have overtaken this answer.
                 out.add(new TableEffect.CompareLater());
             }
         } else if (outcome != Outcome.GONE || !isReleaseOnItsWay(number, request)) {
-            compareIfInForce(request.key, out);
+            compareIfInForce(number, out);
         }
     }
 
     /** Whether the state with an answered release is still to come, so that a comparison would only repeat it. */
     private boolean isReleaseOnItsWay(final long number, final Request request) {
-        return !request.isInterrupted && state.queue(request.key).indexOf(new Owner(self, number)) >= 0;
+        return !request.isInterrupted && state.queue(request.key).line().contains(new Owner(self, number));
     }
 
     /** Compares all requests with the table again. */
     public void compareAll(final Effects<TableEffect> out) {
         if (isInForce) {
             compared = now;
-            final TreeSet<String> keys = new TreeSet<>(numbersOf.keySet());
-            keys.addAll(state.keysOf(self));
-            keys.forEach(key -> compare(key, out));
+            state.queues().forEach((key, queue) -> queue.line().stream().forEach(wish -> recall(key, wish.owner())));
+            List.copyOf(requests.keySet()).forEach(number -> compare(number, out));
         }
     }
 
-    private void compareIfInForce(final String key, final Effects<TableEffect> out) {
+    /** Compares only the requests that these changes concern, however many others wait. */
+    private void compareTouched(final List<LastChanges.Touched> changes, final Effects<TableEffect> out) {
+        final TreeSet<Long> concerned = new TreeSet<>();
+        final TreeSet<String> withNewsForHolders = new TreeSet<>();
+        for (final LastChanges.Touched touched : changes) {
+            if (touched.owner().replica().equals(self)) {
+                recall(touched.key(), touched.owner());
+                concerned.add(touched.owner().requestNumber());
+            }
+            if (touched.isNewsForHolders()) {
+                withNewsForHolders.add(touched.key());
+            }
+        }
+        withNewsForHolders.stream()
+                .flatMap(key -> state.queue(key).line().holderStream())
+                .filter(owner -> owner.replica().equals(self))
+                .forEach(owner -> concerned.add(owner.requestNumber()));
+        concerned.forEach(number -> compare(number, out));
+    }
+
+    /** Takes a request up again whose owner withdrew it before the replicas had it, so that it is released. */
+    private void recall(final String key, final Owner owner) {
+        if (owner.replica().equals(self)
+                && !requests.containsKey(owner.requestNumber())
+                && state.queue(key).line().contains(owner)) {
+            final Request forgotten = new Request(key, false, true);
+            forgotten.stage = Stage.OVER;
+            requests.put(owner.requestNumber(), forgotten);
+        }
+    }
+
+    private void compareIfInForce(final long number, final Effects<TableEffect> out) {
         if (isInForce) {
-            compare(key, out);
+            compare(number, out);
         }
     }
 
-    private void compare(final String key, final Effects<TableEffect> out) {
-        final LockQueue queue = state.queue(key);
-        final TreeMap<Long, Integer> indexes = new TreeMap<>();
-        for (int index = 0; index < queue.wishes().size(); index++) {
-            final Wish wish = queue.wishes().get(index);
-            if (!wish.owner().replica().equals(self)) {
-                continue;
-            }
-            indexes.put(wish.owner().requestNumber(), index);
-            if (!requests.containsKey(wish.owner().requestNumber())) {
-                // Its owner withdrew the request before the replicas had it.
-                final Request forgotten = new Request(key, wish.isShared(), true);
-                forgotten.stage = Stage.OVER;
-                add(wish.owner().requestNumber(), forgotten);
-            }
-        }
-        final int holders = queue.holders();
-        for (final long number : new ArrayList<>(numbersOf.getOrDefault(key, new TreeSet<>()))) {
-            compare(number, queue, indexes.getOrDefault(number, -1), holders, out);
-        }
-    }
-
-    /** Compares the request that has this index in the queue; -1 if it is not there. */
-    private void compare(
-            final long number,
-            final LockQueue queue,
-            final int index,
-            final int holders,
-            final Effects<TableEffect> out) {
+    private void compare(final long number, final Effects<TableEffect> out) {
         final Request request = requests.get(number);
-        final boolean isHeld = index >= 0 && index < holders;
+        if (request == null) {
+            return;
+        }
+        final LockQueue queue = state.queue(request.key);
         switch (request.stage) {
-            case WAITING -> {
-                if (index < 0) {
-                    ask(
-                            request,
-                            new TableEffect.AskAcquire(number, request.key, request.isShared, request.isPatient),
-                            out);
-                } else if (isHeld && state.isUncontested(queue, request.isShared)) {
-                    hold(number, request, queue, out);
-                }
-            }
-            case HOLDING, SUSPENDED -> {
-                if (!isHeld || !queue.token().equals(request.token)) {
-                    // A request that was sent twice can be in the queue again after the lock was lost.
-                    end(number, Notice.LOST, out);
-                    compare(number, queue, index, holders, out);
-                } else if (request.stage == Stage.SUSPENDED && !isLeaving) {
-                    // Nobody else has held the lock in between.
-                    hold(number, request, queue, out);
-                } else {
-                    tellWanted(number, request, queue, holders, out);
-                }
-            }
+            case WAITING -> compareWaiting(number, request, queue, out);
+            case HOLDING, SUSPENDED -> compareGranted(number, request, queue, out);
             case RELEASING, OVER -> {
-                if (index >= 0) {
+                if (queue.line().contains(new Owner(self, number))) {
                     ask(request, new TableEffect.AskRelease(number, request.key), out);
                 } else if (!request.isAsking) {
-                    remove(number);
+                    requests.remove(number);
                     if (request.stage == Stage.RELEASING) {
                         out.add(new TableEffect.Tell(number, Notice.RELEASED, null));
                     }
@@ -321,27 +350,66 @@ public final class TableRequests {
         }
     }
 
+    private void compareWaiting(
+            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
+        final Owner owner = new Owner(self, number);
+        if (!queue.line().contains(owner)) {
+            ask(request, new TableEffect.AskAcquire(number, request.key, request.isShared, request.isPatient), out);
+            return;
+        }
+        request.hasArrived = true;
+        if (queue.line().isHeldBy(owner) && state.isUncontested(queue, request.isShared)) {
+            hold(number, request, queue, out);
+        } else if (!request.isPatient) {
+            end(number, busyOrTakeover(request), out);
+            compare(number, out);
+        }
+    }
+
+    private void compareGranted(
+            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
+        final boolean isHeld = queue.line().isHeldBy(new Owner(self, number));
+        final boolean isDowngraded =
+                isHeld && request.isDowngrading && queue.line().isShared();
+        if (isDowngraded) {
+            request.isDowngrading = false;
+            request.isShared = true;
+            request.token = queue.token();
+        }
+        if (!isHeld || !queue.token().equals(request.token)) {
+            // A request that was sent twice can be in the queue again after the lock was lost.
+            end(number, Notice.LOST, out);
+            compare(number, out);
+            return;
+        }
+        if ((request.stage == Stage.SUSPENDED || isDowngraded) && !isLeaving) {
+            // Nobody else has held the lock in between.
+            hold(number, request, queue, out);
+        } else {
+            tellWanted(number, request, queue, out);
+        }
+        if (request.isDowngrading && canDowngrade) {
+            ask(request, new TableEffect.AskDowngrade(number, request.key, request.token), out);
+        }
+    }
+
     private void hold(final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
         request.stage = Stage.HOLDING;
         request.token = queue.token();
         request.isWanted = false;
         out.add(new TableEffect.Tell(number, Notice.GRANTED, queue.token()));
-        tellWanted(number, request, queue, queue.holders(), out);
+        tellWanted(number, request, queue, out);
     }
 
     /** Once for each time that somebody begins to wait while nobody else does. */
     private static void tellWanted(
-            final long number,
-            final Request request,
-            final LockQueue queue,
-            final int holders,
-            final Effects<TableEffect> out) {
-        final boolean isWanted = queue.wishes().size() > holders;
-        if (isWanted && !request.isWanted) {
-            final boolean isShared = queue.wishes().get(holders).isShared();
-            out.add(new TableEffect.Tell(number, isShared ? Notice.WANTED_SHARED : Notice.WANTED_ALONE, null));
+            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
+        final Optional<Wish> first = queue.line().firstWaiting();
+        if (first.isPresent() && !request.isWanted) {
+            out.add(new TableEffect.Tell(
+                    number, first.get().isShared() ? Notice.WANTED_SHARED : Notice.WANTED_ALONE, null));
         }
-        request.isWanted = isWanted;
+        request.isWanted = first.isPresent();
     }
 
     /** Notifies the owner that its request is over. What the replicas have for it is released later. */
@@ -351,25 +419,8 @@ public final class TableRequests {
         out.add(new TableEffect.Tell(number, notice, null));
         if (!request.isAsking && !isInForce) {
             // Whatever may still arrive at the replicas is found there when the table is in force again.
-            remove(number);
+            requests.remove(number);
         }
-    }
-
-    private long add(final Request request) {
-        numbers++;
-        add(numbers, request);
-        return numbers;
-    }
-
-    private void add(final long number, final Request request) {
-        requests.put(number, request);
-        numbersOf.computeIfAbsent(request.key, key -> new TreeSet<>()).add(number);
-    }
-
-    private void remove(final long number) {
-        final String key = requests.remove(number).key;
-        final Map<String, TreeSet<Long>> all = numbersOf;
-        all.computeIfPresent(key, (same, left) -> left.remove(number) && left.isEmpty() ? null : left);
     }
 
     private static void ask(final Request request, final TableEffect ask, final Effects<TableEffect> out) {

@@ -4,7 +4,7 @@
  */
 package io.totemic.lock.core;
 
-import io.totemic.lock.core.LockQueue.Wish;
+import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -45,7 +45,9 @@ public final class TableState {
         /** Refused, since the table has reached its maximum size. */
         FULL,
         /** The lock was released, or the request withdrawn. */
-        GONE
+        GONE,
+        /** Refused, since the lock is free, but the table has just begun, and the owner does not want to wait. */
+        STARTING
     }
 
     /** The table after a change, and what became of the request. */
@@ -95,17 +97,18 @@ public final class TableState {
 
     /** The nodes of the owners that hold this lock, in the order of their requests. */
     public List<NodeId> holders(final String key) {
-        final LockQueue queue = queue(key);
-        return queue.wishes().subList(0, queue.holders()).stream()
-                .map(wish -> wish.owner().replica().node())
+        return queue(key)
+                .line()
+                .holderStream()
+                .map(owner -> owner.replica().node())
                 .toList();
     }
 
     /** The nodes of the owners that wait for this lock, in the order of their requests. */
     public List<NodeId> waiters(final String key) {
-        final LockQueue queue = queue(key);
-        return queue.wishes().stream()
-                .skip(queue.holders())
+        final WaitingLine line = queue(key).line();
+        return line.stream()
+                .skip(line.holders())
                 .map(wish -> wish.owner().replica().node())
                 .toList();
     }
@@ -117,7 +120,7 @@ public final class TableState {
 
     /** Whether this lock is held in shared mode. */
     public boolean isShared(final String key) {
-        return requests(key) > 0 && queue(key).wishes().get(0).isShared();
+        return queue(key).line().isShared();
     }
 
     /** The keys of the locks in use, from this one on. */
@@ -127,7 +130,7 @@ public final class TableState {
 
     /** Number of owners that hold this lock or wait for it. */
     public int requests(final String key) {
-        return queue(key).wishes().size();
+        return queue(key).line().size();
     }
 
     /** The queue of this lock; {@link LockQueue#FREE} if nobody has asked for it. */
@@ -141,19 +144,13 @@ public final class TableState {
         return queues;
     }
 
-    /** The keys of the locks that owners at this replica hold or wait for. */
-    List<String> keysOf(final GroupMember replica) {
-        final List<String> keys = new ArrayList<>();
-        queues.forEach((key, queue) -> {
-            if (queue.wishes().stream().anyMatch(wish -> wish.owner().replica().equals(replica))) {
-                keys.add(key);
-            }
-        });
-        return keys;
+    /** Whether no lock is granted yet, because holders of an earlier life of the table may still act. */
+    public boolean isStarting() {
+        return !pastUntil.equals(Place.NONE);
     }
 
-    /** The keys whose queues may have changed after {@code seen}; null if all may have. */
-    List<String> changedSince(final Place seen) {
+    /** What may have changed after {@code seen}; null if everything may have. */
+    List<LastChanges.Touched> changedSince(final Place seen) {
         return recent.since(seen);
     }
 
@@ -175,24 +172,37 @@ public final class TableState {
     public Changed acquire(
             final String key, final Owner owner, final boolean isShared, final boolean isPatient, final Place now) {
         final LockQueue before = queue(key);
-        if (before.indexOf(owner) >= 0) {
+        if (before.line().contains(owner)) {
             return new Changed(this, Outcome.QUEUED);
         }
-        if (!isPatient && !(before.isFreeFor(isShared) && pastUntil.equals(Place.NONE))) {
-            return new Changed(this, Outcome.BUSY);
+        if (!isPatient && (!before.isFreeFor(isShared) || isStarting())) {
+            return new Changed(this, before.isFreeFor(isShared) ? Outcome.STARTING : Outcome.BUSY);
         }
         final LockQueue after = before.with(new Wish(owner, isShared), now);
         if (bytes - bytesOf(key, before) + bytesOf(key, after) > BYTES_MAX) {
             return new Changed(this, Outcome.FULL);
         }
-        return new Changed(with(key, before, after, now), Outcome.QUEUED);
+        return new Changed(after(key, owner, after, now), Outcome.QUEUED);
     }
 
     /** The table after {@code owner} has released a lock, or withdrawn its request. */
     public Changed release(final String key, final Owner owner, final Place now) {
         final LockQueue before = queue(key);
-        final int index = before.indexOf(owner);
-        return new Changed(index < 0 ? this : with(key, before, before.without(index, now), now), Outcome.GONE);
+        return new Changed(
+                before.line().contains(owner) ? after(key, owner, before.without(owner, now), now) : this,
+                Outcome.GONE);
+    }
+
+    /**
+     * The table in which {@code owner} shares the lock that it has held alone. Unchanged unless the lock is still held
+     * under {@code token}: a request that was sent twice can hold the lock again after it has lost it.
+     */
+    public Changed downgrade(final String key, final Owner owner, final Place token, final Place now) {
+        final LockQueue before = queue(key);
+        final boolean isHeldAlone = before.line().isHeldBy(owner)
+                && !before.line().isShared()
+                && before.token().equals(token);
+        return new Changed(isHeldAlone ? after(key, owner, before.downgraded(owner, now), now) : this, Outcome.QUEUED);
     }
 
     /** The table without the owners at replicas that have not stayed. */
@@ -225,19 +235,26 @@ public final class TableState {
         });
         TableState all = this;
         for (final Map.Entry<String, LockQueue> each : changed) {
-            all = all.with(each.getKey(), queue(each.getKey()), each.getValue(), now);
+            all = all.with(each.getKey(), each.getValue(), recent);
         }
         return new TableState(all.queues, all.bytes, life, pastUntil, all.contested, LastChanges.none(now));
     }
 
-    private TableState with(final String key, final LockQueue before, final LockQueue after, final Place now) {
+    private TableState after(final String key, final Owner owner, final LockQueue after, final Place now) {
+        final boolean isNewsForHolders =
+                after.line().isNewsForHolders(queue(key).line());
+        return with(key, after, recent.with(new LastChanges.Touched(key, owner, isNewsForHolders), now));
+    }
+
+    private TableState with(final String key, final LockQueue after, final LastChanges changes) {
+        final LockQueue before = queue(key);
         return new TableState(
                 after.isForgettable() ? queues.minus(key) : queues.plus(key, after),
                 bytes - bytesOf(key, before) + bytesOf(key, after),
                 life,
                 pastUntil,
                 contested - contested(before) + contested(after),
-                recent.with(key, now));
+                changes);
     }
 
     private static int contested(final LockQueue queue) {
@@ -249,14 +266,14 @@ public final class TableState {
                 ? 0
                 : QUEUE_BYTES
                         + 3L * key.length()
-                        + (long) WISH_BYTES * queue.wishes().size();
+                        + (long) WISH_BYTES * queue.line().size();
     }
 
     /** A table that was received. */
     static TableState received(final Map<String, LockQueue> queues, final long life, final Place pastUntil) {
         TableState all = new TableState(TreePMap.empty(), 0, life, pastUntil, 0, LastChanges.UNKNOWN);
         for (final Map.Entry<String, LockQueue> each : queues.entrySet()) {
-            all = all.with(each.getKey(), LockQueue.FREE, each.getValue(), Place.NONE);
+            all = all.with(each.getKey(), each.getValue(), LastChanges.UNKNOWN);
         }
         return new TableState(all.queues, all.bytes, life, pastUntil, all.contested, LastChanges.UNKNOWN);
     }

@@ -6,6 +6,8 @@ package io.totemic.lock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import org.junit.jupiter.api.Test;
 
@@ -13,10 +15,12 @@ final class LastChangesTest {
 
     @Test
     void shouldNameTheKeysThatWereChangedSince() {
-        final LastChanges keys =
-                LastChanges.none(at(1)).with("a", at(2)).with("b", at(3)).with("c", at(4));
+        final LastChanges keys = LastChanges.none(at(1))
+                .with(of("a"), at(2))
+                .with(of("b"), at(3))
+                .with(of("c"), at(4));
 
-        assertThat(keys.since(at(2))).containsExactlyInAnyOrder("b", "c");
+        assertThat(keys.since(at(2))).containsExactlyInAnyOrder(of("b"), of("c"));
         assertThat(keys.since(at(4))).isEmpty();
         assertThat(keys.since(at(0))).as("older changes are unknown").isNull();
     }
@@ -26,7 +30,7 @@ final class LastChangesTest {
         LastChanges keys = LastChanges.none(at(0));
         final int changes = 10 * LastChanges.NEWER_MAX;
         for (int i = 1; i <= changes; i++) {
-            keys = keys.with("key " + i, at(i));
+            keys = keys.with(of("key " + i), at(i));
         }
 
         assertThat(keys.since(at(changes - LastChanges.NEWER_MAX))).hasSize(LastChanges.NEWER_MAX);
@@ -36,9 +40,16 @@ final class LastChangesTest {
     @Test
     void shouldKnowNothingOfWhatWasReceived() {
         assertThat(LastChanges.UNKNOWN.since(at(9))).isNull();
-        assertThat(LastChanges.UNKNOWN.with("a", at(9)).since(at(8))).isNull();
-        assertThat(LastChanges.UNKNOWN.with("a", at(9)).with("b", at(10)).since(at(9)))
-                .containsExactly("b");
+        assertThat(LastChanges.UNKNOWN.with(of("a"), at(9)).since(at(8))).isNull();
+        assertThat(LastChanges.UNKNOWN
+                        .with(of("a"), at(9))
+                        .with(of("b"), at(10))
+                        .since(at(9)))
+                .containsExactly(of("b"));
+    }
+
+    private static LastChanges.Touched of(final String key) {
+        return new LastChanges.Touched(key, new Owner(new GroupMember(NodeId.of(1), 1), 1), false);
     }
 
     private static Place at(final long index) {

@@ -40,16 +40,16 @@ final class LockRequestsTest {
 
     @Test
     void shouldAskWhenTheStateIsInForceAndOnlyOnce() {
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         expect(new Ask(request, Request.ACQUIRE));
 
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         expect();
     }
 
     @Test
     void shouldAskAgainWhenItWasNotDone() {
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         effects.clear();
 
         requests.onAnswered(request, false, effects);
@@ -60,7 +60,7 @@ final class LockRequestsTest {
 
     @Test
     void shouldTellOfAGrantOnlyWhenWhoeverWasCutOffHasNoticed() {
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
         expect();
 
         requests.onSettled(effects);
@@ -69,10 +69,10 @@ final class LockRequestsTest {
 
     @Test
     void shouldBeginToWaitAnewWhenTheReplicasHaveAgreedAnew() {
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
         requests.onAgreeing();
         requests.onSettled(effects);
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
 
         expect();
     }
@@ -86,7 +86,7 @@ final class LockRequestsTest {
         requests.onSuspended(effects);
         expect();
 
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
         expect(new TellGranted(request, TOKEN));
     }
 
@@ -96,9 +96,9 @@ final class LockRequestsTest {
         requests.onSuspended(effects);
         effects.clear();
 
-        requests.onState(LockState.FREE.acquire(OTHER, new Place(1, 9)), SELF, effects);
+        requests.onState(LockState.FREE.acquire(OTHER, new Place(1, 9)), Place.NONE, SELF, effects);
         expect(new TellLost(request));
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         expect();
     }
 
@@ -108,7 +108,7 @@ final class LockRequestsTest {
 
         requests.onRelease(request, effects);
         expect(new Ask(request, Request.RELEASE));
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         expect();
         requests.onAnswered(request, true, effects);
         expect(new TellReleased(request));
@@ -116,12 +116,12 @@ final class LockRequestsTest {
 
     @Test
     void shouldNotReleaseBeforeTheOutcomeOfTheRequestIsKnown() {
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         effects.clear();
 
         requests.onRelease(request, effects);
         expect();
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
         expect();
         requests.onAnswered(request, true, effects);
         expect(new Ask(request, Request.RELEASE));
@@ -130,21 +130,21 @@ final class LockRequestsTest {
     /** The answer and the new state take different ways. Otherwise nobody else would ever be granted the lock. */
     @Test
     void shouldReleaseARequestThatArrivesAfterItWasWithdrawn() {
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         requests.onRelease(request, effects);
         effects.clear();
         requests.onAnswered(request, true, effects);
         expect(new TellReleased(request));
 
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
         expect(new Ask(request, Request.RELEASE));
         requests.onAnswered(request, true, effects);
-        requests.onState(LockState.FREE, SELF, effects);
+        requests.onState(LockState.FREE, Place.NONE, SELF, effects);
         expect(new Ask(request, Request.RELEASE));
     }
 
     private void grant() {
-        requests.onState(held, SELF, effects);
+        requests.onState(held, Place.NONE, SELF, effects);
         requests.onSettled(effects);
         effects.clear();
     }

@@ -6,6 +6,7 @@ package io.totemic.lock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.totemic.lock.core.TableEffect.AskAcquire;
 import io.totemic.lock.core.TableEffect.AskRelease;
 import io.totemic.lock.core.TableEffect.AskSettle;
@@ -16,6 +17,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -172,6 +174,112 @@ final class TableRequestsTest {
         table = table.release("a", new Owner(SELF, number), next()).state();
         show();
         assertThat(effects()).containsExactly(new AskRelease(number, "a"), new Tell(number, Notice.RELEASED, null));
+    }
+
+    @Test
+    void shouldGrantAFreeLockWhoseTimeoutEndsBeforeTheAnswer() {
+        show();
+        final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
+        effects();
+
+        requests.onTimeout(number, effects);
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        show();
+
+        assertThat(effects()).containsExactly(new Tell(number, Notice.GRANTED, now()));
+    }
+
+    @Test
+    void shouldRefuseATakenLockWithTheAnswerIfTheTimeoutIsOver() {
+        table = table.acquire("a", new Owner(OTHER, 1), ALONE, true, next()).state();
+        show();
+        final long number = requests.onAcquire("a", ALONE, PATIENT, effects);
+        requests.onTimeout(number, effects);
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        effects();
+
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        show();
+
+        assertThat(effects()).containsExactly(new Tell(number, Notice.BUSY, null), new AskRelease(number, "a"));
+    }
+
+    @Test
+    void shouldDowngradeOnlyWhenAllReplicasUnderstandIt() {
+        final long number = granted("a");
+        final Place token = now();
+
+        requests.onDowngrade(number, effects);
+        assertThat(effects()).isEmpty();
+
+        requests.onCanDowngrade(true);
+        requests.compareAll(effects);
+        assertThat(effects()).containsExactly(new TableEffect.AskDowngrade(number, "a", token));
+
+        table = table.downgrade("a", new Owner(SELF, number), token, next()).state();
+        show();
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        assertThat(effects()).containsExactly(new Tell(number, Notice.GRANTED, now()));
+    }
+
+    /** A late copy of the request holds the lock again, but another node may have written in between. */
+    @Test
+    void shouldNotReviveALostLockByADowngrade() {
+        final long number = granted("a");
+        final Place token = now();
+        requests.onCanDowngrade(true);
+        requests.onDowngrade(number, effects);
+        requests.onSuspended(effects);
+        effects();
+
+        table = table.retain(new TreeSet<>(List.of(OTHER)), next()).settle(now(), next());
+        table = table.acquire("a", new Owner(SELF, number), ALONE, true, next()).state();
+        table = table.downgrade("a", new Owner(SELF, number), token, next()).state();
+        show();
+
+        assertThat(effects()).containsExactly(new Tell(number, Notice.LOST, null));
+    }
+
+    @Test
+    void shouldAllocateAboutAsMuchForAGrantAmongManyWaiters() {
+        final long amongFew = bytesOfGrantsAmong("few", 100);
+
+        assertThat(bytesOfGrantsAmong("many", 10_000)).isLessThan(2 * amongFew);
+    }
+
+    /** The holder releases, and a new request takes the last place, 200 times. */
+    private long bytesOfGrantsAmong(final String key, final int waiters) {
+        final long first = granted(key);
+        for (int i = 0; i < waiters; i++) {
+            enqueue(key);
+        }
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        for (long holder = first; holder < first + 200; holder++) {
+            requests.onRelease(holder, effects);
+            table = table.release(key, new Owner(SELF, holder), next()).state();
+            show();
+            requests.onAnswered(holder, Outcome.GONE, effects);
+            if (!effects().contains(new Tell(holder + 1, Notice.GRANTED, now()))) {
+                throw new AssertionError("request " + (holder + 1) + " was not granted");
+            }
+            enqueue(key);
+        }
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    private long granted(final String key) {
+        show();
+        return enqueue(key);
+    }
+
+    private long enqueue(final String key) {
+        final long number = requests.onAcquire(key, ALONE, PATIENT, effects);
+        table = table.acquire(key, new Owner(SELF, number), ALONE, true, next()).state();
+        show();
+        requests.onAnswered(number, Outcome.QUEUED, effects);
+        effects();
+        return number;
     }
 
     private void show() {

@@ -6,9 +6,9 @@ package io.totemic.lock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.lock.core.LockQueue.Wish;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -36,7 +36,7 @@ final class TableStateTest {
         acquire("a", B, SHARED);
         acquire("a", C, ALONE);
         final Place shared = table.queue("a").token();
-        assertThat(table.queue("a").holders()).isEqualTo(2);
+        assertThat(table.queue("a").line().holders()).isEqualTo(2);
 
         release("a", A);
         assertThat(table.queue("a").token()).isEqualTo(shared);
@@ -56,7 +56,7 @@ final class TableStateTest {
         acquire("a", C, SHARED);
         release("a", B);
 
-        assertThat(table.queue("a").holders()).isEqualTo(2);
+        assertThat(table.queue("a").line().holders()).isEqualTo(2);
     }
 
     @Test
@@ -102,7 +102,7 @@ final class TableStateTest {
         table = table.retain(new TreeSet<>(List.of(FIRST, SECOND)), new Place(2, 1));
         assertThat(isUncontested("b", SHARED)).isFalse();
         assertThat(table.acquire("b", B, SHARED, false, new Place(2, 2)).outcome())
-                .isEqualTo(Outcome.BUSY);
+                .isEqualTo(Outcome.STARTING);
 
         table = table.settle(new Place(2, 1), new Place(2, 3));
         assertThat(isUncontested("b", SHARED)).isTrue();
@@ -141,7 +141,8 @@ final class TableStateTest {
         assertThat(received.bytes()).isEqualTo(table.bytes());
         assertThat(received.hasContested()).isTrue();
         assertThat(TableCodec.encode(received)).isEqualTo(TableCodec.encode(table));
-        assertThat(received.queue("lock of ž").wishes()).containsExactly(new Wish(B, ALONE), new Wish(C, SHARED));
+        assertThat(received.queue("lock of ž").line().stream())
+                .containsExactly(new Wish(B, ALONE), new Wish(C, SHARED));
     }
 
     /** The first agreement of the replicas, after which everything is settled. */

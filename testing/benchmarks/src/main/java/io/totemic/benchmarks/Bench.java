@@ -57,6 +57,7 @@ public final class Bench implements CommandProvider {
                         new ThroughputCommand(),
                         new TtlCommand(),
                         new VqsimCommand(),
+                        new WaitersCommand(),
                         new WatchersCommand(),
                         new TotemicMapCommand(),
                         new RaftMapCommand(),

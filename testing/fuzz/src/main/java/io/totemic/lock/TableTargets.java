@@ -42,7 +42,8 @@ public final class TableTargets {
                 List.of(
                         new Change(Kind.TAKE, 3, "b", Place.NONE),
                         new Change(Kind.RELEASE, 1, "a", Place.NONE),
-                        SETTLE),
+                        SETTLE,
+                        new Change(Kind.DOWNGRADE, 2, "b", new Place(4, 3))),
                 change -> apply(STATE, change));
     }
 

@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.calls.Deadline;
+import io.totemic.lock.LockTable.Mode;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/** What a thread was granted, and how often it has entered each side of the lock. Used only by that thread. */
+final class Hold {
+
+    /** The longest wait for the cluster to say what has become of a grant. */
+    static final Duration IN_DOUBT_MAX = Duration.ofSeconds(30);
+
+    private static final Duration LOOK_INTERVAL = Duration.ofMillis(2);
+
+    /** What is known of the grant. */
+    enum Standing {
+        HELD,
+        /** The ring is changing. */
+        IN_DOUBT,
+        LOST
+    }
+
+    private final Locks.Held held;
+    private final Map<Mode, Integer> entries = new EnumMap<>(Mode.class);
+
+    Hold(final Locks.Held held, final Mode mode) {
+        this.held = held;
+        enter(mode);
+    }
+
+    Locks.Held held() {
+        return held;
+    }
+
+    int count(final Mode mode) {
+        return entries.getOrDefault(mode, 0);
+    }
+
+    void enter(final Mode mode) {
+        entries.merge(mode, 1, Math::addExact);
+    }
+
+    void leave(final Mode mode) {
+        entries.compute(mode, (same, count) -> count == 1 ? null : count - 1);
+    }
+
+    boolean isLeft() {
+        return entries.isEmpty();
+    }
+
+    /** Whether the lock was released although the thread has not left it, because the thread was told of a loss. */
+    boolean isGivenUp() {
+        return held.caller().isReleased();
+    }
+
+    /** Waits until the doubt is over, the time is over, or the thread is interrupted. */
+    Standing await(final Deadline deadline) {
+        // A lease begins and ends without an event, so this looks again and again.
+        while (!held.isHeld()) {
+            if (held.caller().grant() == 0 || isGivenUp()) {
+                return Standing.LOST;
+            }
+            if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
+                return Standing.IN_DOUBT;
+            }
+            LockSupport.parkNanos(LOOK_INTERVAL.toNanos());
+        }
+        return Standing.HELD;
+    }
+
+    /** The same, but an interrupt does not end the wait. The thread is still interrupted afterwards. */
+    Standing awaitUninterruptibly(final Deadline deadline) {
+        boolean isInterrupted = false;
+        Standing standing;
+        do {
+            isInterrupted |= Thread.interrupted();
+            standing = await(deadline);
+        } while (standing == Standing.IN_DOUBT && !deadline.isOver());
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return standing;
+    }
+
+    /** Whether the lock is held. A doubt that does not end counts as a loss. */
+    boolean isConfirmed() {
+        return held.isHeld() || awaitUninterruptibly(Deadline.after(IN_DOUBT_MAX)) == Standing.HELD;
+    }
+
+    /** Releases the lock, and waits until the cluster has taken note of that, or cannot. */
+    void release() {
+        held.caller().release();
+        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.caller().over);
+    }
+
+    /** Shares the lock from now on, and waits in the same way. */
+    void downgrade() {
+        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.caller().downgrade());
+    }
+}
