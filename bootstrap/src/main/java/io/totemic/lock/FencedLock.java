@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.calls.Deadline;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks.Attempt;
@@ -80,12 +81,32 @@ public final class FencedLock implements Lock {
     private final ThreadLocal<Map<String, Hold>> holds;
     private final String key;
     private final Mode mode;
+    private final boolean isReentryTimed;
 
     FencedLock(final Locks locks, final ThreadLocal<Map<String, Hold>> holds, final String key, final Mode mode) {
+        this(locks, holds, key, mode, true);
+    }
+
+    private FencedLock(
+            final Locks locks,
+            final ThreadLocal<Map<String, Hold>> holds,
+            final String key,
+            final Mode mode,
+            final boolean isReentryTimed) {
+        this.isReentryTimed = isReentryTimed;
         this.locks = locks;
         this.holds = holds;
         this.key = key;
         this.mode = mode;
+    }
+
+    /**
+     * The same lock, whose {@code tryLock} is never false for its holder: while the ring changes it waits, as
+     * {@link #lock} does. Spring's leader election takes false to mean that it has nothing left to unlock.
+     */
+    @InternalApi
+    public FencedLock withUntimedReentry() {
+        return new FencedLock(locks, holds, key, mode, false);
     }
 
     @Override
@@ -146,13 +167,13 @@ public final class FencedLock implements Lock {
             }
             return false;
         }
-        final Duration limit = timeout == null
-                ? Hold.IN_DOUBT_MAX
-                : timeout.compareTo(REENTRY_WAIT_MIN) > 0 ? timeout : REENTRY_WAIT_MIN;
+        final boolean isTimed = timeout != null && isReentryTimed;
+        final Duration limit =
+                !isTimed ? Hold.IN_DOUBT_MAX : timeout.compareTo(REENTRY_WAIT_MIN) > 0 ? timeout : REENTRY_WAIT_MIN;
         final Hold.Standing standing = waiting.confirm(hold, Deadline.after(limit));
         if (standing == Hold.Standing.HELD) {
             hold.enter(mode);
-        } else if (standing == Hold.Standing.LOST || timeout == null) {
+        } else if (standing == Hold.Standing.LOST || !isTimed) {
             throw new LockLostException(hold.held());
         }
         return standing == Hold.Standing.HELD;

@@ -164,7 +164,7 @@ public class TotemicAutoConfiguration {
             return key -> {
                 // Other objects may print differently on each node.
                 if (key instanceof String name) {
-                    return node.lock(name);
+                    return node.lock(name).withUntimedReentry();
                 }
                 throw new IllegalArgumentException("the key of a lock is " + key + ", must be a String");
             };
