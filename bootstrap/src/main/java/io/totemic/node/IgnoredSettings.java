@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueType;
 import io.totemic.log.NodeLoggers;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,9 @@ final class IgnoredSettings {
     }
 
     private void visit(final String name, final ConfigValue value) {
-        if (names.contains(name) || (PROPERTIES.contains(name) && System.getProperty(name) != null)) {
+        if (value.valueType() == ConfigValueType.NULL
+                || names.contains(name)
+                || (PROPERTIES.contains(name) && System.getProperty(name) != null)) {
             return;
         }
         if (value instanceof ConfigObject section) {

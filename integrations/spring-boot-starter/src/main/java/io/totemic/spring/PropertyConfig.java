@@ -45,10 +45,16 @@ final class PropertyConfig {
 
     /** {@code application.conf} and the system properties, without those that Spring has read. */
     static Config ofApplication() {
+        final PropertyNames names = new PropertyNames();
         Config overrides = ConfigFactory.defaultOverrides();
         for (final String name : System.getProperties().stringPropertyNames()) {
             if (name.startsWith("totemic.") && PropertyNames.isProperty(name) && !name.equals("totemic.node-id")) {
-                overrides = overrides.withoutPath(ConfigUtil.joinPath(name.split("\\.")));
+                final String path = ConfigUtil.joinPath(name.split("\\."));
+                // The defaults of the actor system bring system properties back, and the node would call them unknown.
+                overrides = name.startsWith(SettingNames.CLUSTER)
+                                || names.settingOf(name).isPresent()
+                        ? overrides.withoutPath(path)
+                        : overrides.withValue(path, ConfigValueFactory.fromAnyRef(null));
             }
         }
         return ApplicationConfig.load(overrides);
@@ -58,7 +64,7 @@ final class PropertyConfig {
     private void addToCluster(final String key, final String value) {
         final String name = SettingNames.CLUSTER + key;
         final Optional<String> known = names.settingOf(name);
-        if (known.isPresent() || !PropertyNames.isServiceLink(name)) {
+        if (known.isPresent() || !PropertyNames.isServiceLink(name, value)) {
             add(known.map(setting -> withIndexesOf(name, setting)).orElse(name), value);
         }
     }

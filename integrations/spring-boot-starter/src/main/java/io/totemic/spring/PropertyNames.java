@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -54,7 +55,7 @@ final class PropertyNames {
 
     /** Kubernetes gives each pod such variables for each service, also for one whose name begins with totemic. */
     private static final Pattern SERVICE_LINK =
-            Pattern.compile("totemic(\\.\\w+)*\\.(service\\.(host|port)|port)([.\\[].*)?");
+            Pattern.compile("totemic(\\.\\w+)*\\.(service\\.(host|port)([.\\[].*)?|port[.\\[].*)");
 
     private final SettingNames settings = new SettingNames(PropertyNames.class.getClassLoader());
 
@@ -65,8 +66,10 @@ final class PropertyNames {
                 || PLAIN.stream().map(SettingNames::lettersOf).anyMatch(letters::equals);
     }
 
-    static boolean isServiceLink(final String name) {
-        return SERVICE_LINK.matcher(name).matches();
+    /** The variable that ends in {@code _PORT} has a value such as {@code tcp://10.0.0.1:80}, unlike a setting. */
+    static boolean isServiceLink(final String name, final Object value) {
+        return SERVICE_LINK.matcher(name).matches()
+                || (name.endsWith(".port") && String.valueOf(value).contains("://"));
     }
 
     /** The name in {@code reference.conf} or {@code corosync.conf} of a setting in any spelling. */
@@ -103,8 +106,8 @@ final class PropertyNames {
                 final boolean isEnvironment = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
                 names.stream()
                         .filter(PREFIX::isAncestorOf)
+                        .filter(name -> !(isEnvironment && isServiceLink(name.toString(), valueOf(name, source))))
                         .map(ConfigurationPropertyName::toString)
-                        .filter(name -> !(isEnvironment && isServiceLink(name)))
                         .forEach(name -> {
                             if (!isProperty(name) && !isEnvironment) {
                                 refusals.add(new PropertyNames().unknown(name));
@@ -119,6 +122,11 @@ final class PropertyNames {
         if (!refusals.isEmpty()) {
             throw new IllegalStateException(String.join("\n", refusals));
         }
+    }
+
+    private static Object valueOf(final ConfigurationPropertyName name, final ConfigurationPropertySource source) {
+        final ConfigurationProperty property = source.getConfigurationProperty(name);
+        return property == null ? "" : property.getValue();
     }
 
     private static boolean isSystemProperties(final ConfigurationPropertySource source) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.totemic.node.SettingNames;
 import java.util.HashMap;
 import java.util.List;
@@ -107,6 +108,29 @@ final class PropertySourcesTest {
                                                         Map.of("nodeid", "7", "ring0_addr", "a"),
                                                         Map.of("ring0_addr", "b")))),
                         "management", Map.of("hosts", List.of("c", "d"))));
+    }
+
+    @Test
+    void shouldPassOnAnUnknownPortSoThatTheNodeReportsIt() {
+        final Config config = PropertyConfig.of(bind(
+                Map.of("TOTEMIC_CLUSTER_PORT", "tcp://10.0.0.1:80"), Map.of("totemic.cluster.totem.port", "5406")));
+
+        assertThat(config.getConfig("totemic.cluster").root().unwrapped())
+                .isEqualTo(Map.of("totem", Map.of("port", "5406")));
+    }
+
+    @Test
+    void shouldHideSystemPropertiesThatSpringHasReadFromTheNode() {
+        System.setProperty("totemic.peers", "a,b");
+        ConfigFactory.invalidateCaches();
+        try {
+            final Config ofNode = PropertyConfig.ofApplication().withFallback(ConfigFactory.defaultReference());
+
+            assertThat(ofNode.getIsNull("totemic.peers")).isTrue();
+        } finally {
+            System.clearProperty("totemic.peers");
+            ConfigFactory.invalidateCaches();
+        }
     }
 
     @Test
