@@ -82,8 +82,11 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
         quorum = totemic.quorum();
         timer.setRemoveOnCancelPolicy(true);
         ownPrefix = "node " + totemic.self() + " " + UUID.randomUUID() + " ";
+        // The scheduler's thread waits for the answers, so they must not wait for the application's callbacks.
         claims = ReplicatedMap.open(
-                totemic, "shedlock", MapSettings.of(String.class, String.class).durable());
+                totemic,
+                "shedlock",
+                MapSettings.of(String.class, String.class).durable().withDirectCallbacks());
         timer.scheduleWithFixedDelay(this::sweep, SWEEP_INTERVAL_MS, SWEEP_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
