@@ -167,28 +167,49 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
      * ring, it finds a new entry only under these.
      */
     public Optional<byte[]> configuredKey(final T key, final byte[] bytes) {
-        return otherKey(configuredKeys.get(), key, bytes);
+        // Settings may lose a part of the key, such as its offset. What is left is then a spelling of another key.
+        return ifWritable(configuredKeys.get(), key)
+                .filter(configured -> !Arrays.equals(configured, bytes) && isSpellingOf(configured, bytes));
     }
 
     /** The other bytes under which a map may have the key with these bytes, because the plain mapper has written it. */
     public Optional<byte[]> formerKey(final T key, final byte[] bytes) {
         // Of a sealed type, only what the type itself declares was written. If that is nothing, all keys were one.
-        return otherKey(formerKeys.get(), key, bytes)
-                .filter(former -> !(type.isAbstract() && Arrays.equals(former, EMPTY_OBJECT)));
+        return ifWritable(formerKeys.get(), key)
+                .filter(former -> !Arrays.equals(former, bytes))
+                .filter(former -> !(type.isAbstract() && Arrays.equals(former, EMPTY_OBJECT)))
+                .filter(former -> isSpellingOf(former, bytes) || wasSharedBy(key, bytes, former));
     }
 
-    private Optional<byte[]> otherKey(final ObjectWriter by, final T key, final byte[] bytes) {
+    /**
+     * Whether builds with capability 11 look for the key under former bytes that lack a part of it, such as its zone.
+     * They do unless they refuse the key, or those bytes belong to another one.
+     */
+    private boolean wasSharedBy(final T key, final byte[] bytes, final byte[] former) {
+        final ObjectWriter earlier = configuredKeys.get();
+        return ifWritable(earlier, key)
+                        .filter(configured -> Arrays.equals(configured, bytes) || isSpellingOf(configured, bytes))
+                        .isPresent()
+                && !isRewrittenAs(former, this::encodeKey, former)
+                && !isRewrittenAs(former, other -> write(earlier, other), former);
+    }
+
+    private Optional<byte[]> ifWritable(final ObjectWriter by, final T key) {
         try {
-            return Optional.of(write(by, key)).filter(other -> !Arrays.equals(other, bytes) && !isCanonical(other));
+            return Optional.of(write(by, key));
         } catch (final UnsendableMessageException neverStored) {
             return Optional.empty();
         }
     }
 
-    /** Whether these are the bytes of some key, which is then another one. */
-    private boolean isCanonical(final byte[] bytes) {
+    private boolean isSpellingOf(final byte[] other, final byte[] canonical) {
+        return isRewrittenAs(other, this::encodeKey, canonical);
+    }
+
+    /** Whether the key that is read from {@code stored} has the expected bytes in this form. */
+    private boolean isRewrittenAs(final byte[] stored, final Function<T, byte[]> form, final byte[] expected) {
         try {
-            return Arrays.equals(bytes, encodeKey(decode(bytes)));
+            return Arrays.equals(expected, form.apply(decode(stored)));
         } catch (final RuntimeException noKey) {
             return false;
         }

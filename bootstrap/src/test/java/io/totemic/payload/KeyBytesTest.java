@@ -26,7 +26,10 @@ import io.totemic.payload.KeySamples.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
@@ -191,5 +194,45 @@ final class KeyBytesTest {
                         () -> codec(system, Identified.class).encodeKey(new Identified()))
                 .isInstanceOf(UnsendableMessageException.class)
                 .hasMessageContaining("a copy of it has other bytes"));
+    }
+
+    @Test
+    void shouldNotTakeTheSpellingOfAnotherKey() {
+        with(
+                TIMESTAMPS,
+                system -> assertOnlyFirstHasOtherBytes(
+                        codec(system, OffsetDateTime.class),
+                        OffsetDateTime.parse("2026-01-01T10:00Z"),
+                        OffsetDateTime.parse("2026-01-01T12:00+02:00")));
+        with(
+                TIMESTAMPS + "\n" + JACKSON + "serialization-features.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS = off\n"
+                        + JACKSON + "deserialization-features.READ_DATE_TIMESTAMPS_AS_NANOSECONDS = off",
+                system -> assertOnlyFirstHasOtherBytes(
+                        codec(system, Instant.class),
+                        Instant.ofEpochMilli(1),
+                        Instant.ofEpochMilli(1).plusNanos(1)));
+    }
+
+    private static <T> void assertOnlyFirstHasOtherBytes(
+            final SerializedPayloads<T> codec, final T stored, final T refused) {
+        assertThat(codec.configuredKey(stored, codec.encodeKey(stored))).isPresent();
+        assertThat(codec.formerKey(stored, codec.encodeKey(stored))).isPresent();
+        assertThat(codec.configuredKey(refused, codec.encodeKey(refused))).isEmpty();
+        assertThat(codec.formerKey(refused, codec.encodeKey(refused))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", TIMESTAMPS})
+    void shouldNameFormerBytesThatLackTheZoneOrTheCase(final String settings) {
+        with(settings, system -> {
+            final SerializedPayloads<ZonedDateTime> times = codec(system, ZonedDateTime.class);
+            final ZonedDateTime noon = ZonedDateTime.parse("2026-01-01T12:00+01:00[Europe/Berlin]");
+            assertThat(times.formerKey(noon, times.encodeKey(noon))).isPresent();
+
+            final SerializedPayloads<KeySamples.Box<KeySamples.Id>> ids =
+                    new SerializedPayloads<>(system, new PayloadType<KeySamples.Box<KeySamples.Id>>() {});
+            final KeySamples.Box<KeySamples.Id> order = new KeySamples.Box<>(new KeySamples.Order(1));
+            assertThat(ids.formerKey(order, ids.encodeKey(order))).isPresent();
+        });
     }
 }
