@@ -88,6 +88,16 @@ final class NormalForms extends BeanSerializerModifier {
         });
     }
 
+    /**
+     * A copy that sorts Java's sets and maps, and nothing else. Builds with capability 11 but without 23 write keys in
+     * this way and find no other bytes, so it must never change.
+     */
+    static ObjectMapper sortingOnly(final ObjectMapper given) {
+        final ObjectMapper mapper = given.copy();
+        return mapper.registerModule(
+                new SimpleModule("totemic-keys").setSerializerModifier(new SetsAndMaps(new NormalForms(mapper))));
+    }
+
     @Override
     public JsonSerializer<?> modifyCollectionLikeSerializer(
             final SerializationConfig config,
@@ -168,6 +178,34 @@ final class NormalForms extends BeanSerializerModifier {
                         .thenComparing(Ranked::className))
                 .map(Ranked::element)
                 .toList();
+    }
+
+    private static final class SetsAndMaps extends BeanSerializerModifier {
+        private static final long serialVersionUID = 1L;
+
+        private final NormalForms forms;
+
+        private SetsAndMaps(final NormalForms forms) {
+            this.forms = forms;
+        }
+
+        @Override
+        public JsonSerializer<?> modifyCollectionSerializer(
+                final SerializationConfig config,
+                final CollectionType type,
+                final BeanDescription bean,
+                final JsonSerializer<?> usual) {
+            return forms.modifyCollectionSerializer(config, type, bean, usual);
+        }
+
+        @Override
+        public JsonSerializer<?> modifyMapSerializer(
+                final SerializationConfig config,
+                final MapType type,
+                final BeanDescription bean,
+                final JsonSerializer<?> usual) {
+            return forms.modifyMapSerializer(config, type, bean, usual);
+        }
     }
 
     /** {@code Double.toString} has other digits for some numbers since Java 19. */

@@ -64,6 +64,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private final JacksonForms forms;
     private final ObjectWriter writer;
     private final Supplier<ObjectWriter> configuredKeys;
+    private final Supplier<ObjectWriter> earlierKeys;
     private final Supplier<ObjectWriter> formerKeys;
     private final byte[] actorPaths;
 
@@ -75,6 +76,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         type = mappers.values().constructType(named.type());
         writer = Mappers.writerOf(mappers.values(), type);
         configuredKeys = new Lazy<>(() -> Mappers.writerOf(mappers.keys(), type));
+        earlierKeys = new Lazy<>(() -> NormalForms.sortingOnly(mappers.values()).writerFor(type));
         formerKeys = new Lazy<>(() -> mappers.plain().writerFor(type));
         forms = new JacksonForms(
                 type,
@@ -163,12 +165,12 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     /**
      * The bytes that a build with capability 11, but without fixed settings for keys, would look for in this
-     * application. Empty if they are the given ones, as with Pekko's default settings. While such a build is in the
-     * ring, it finds a new entry only under these.
+     * application. Empty if they are the given ones, as for most keys with Pekko's default settings. While such a build
+     * is in the ring, it finds a new entry only under these.
      */
     public Optional<byte[]> configuredKey(final T key, final byte[] bytes) {
         // Settings may lose a part of the key, such as its offset. What is left is then a spelling of another key.
-        return ifWritable(configuredKeys.get(), key)
+        return ifWritable(earlierKeys.get(), key)
                 .filter(configured -> !Arrays.equals(configured, bytes) && isSpellingOf(configured, bytes));
     }
 
@@ -186,7 +188,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
      * They do unless they refuse the key, or those bytes belong to another one.
      */
     private boolean wasSharedBy(final T key, final byte[] bytes, final byte[] former) {
-        final ObjectWriter earlier = configuredKeys.get();
+        final ObjectWriter earlier = earlierKeys.get();
         return ifWritable(earlier, key)
                         .filter(configured -> Arrays.equals(configured, bytes) || isSpellingOf(configured, bytes))
                         .isPresent()

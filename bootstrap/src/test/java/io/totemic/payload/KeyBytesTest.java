@@ -19,6 +19,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.totemic.PayloadType;
 import io.totemic.UnsendableMessageException;
 import io.totemic.payload.KeySamples.Invoice;
@@ -233,6 +235,24 @@ final class KeyBytesTest {
                     new SerializedPayloads<>(system, new PayloadType<KeySamples.Box<KeySamples.Id>>() {});
             final KeySamples.Box<KeySamples.Id> order = new KeySamples.Box<>(new KeySamples.Order(1));
             assertThat(ids.formerKey(order, ids.encodeKey(order))).isPresent();
+        });
+    }
+
+    /** The expected bytes are those of build 7ff25a75. */
+    @Test
+    void shouldKeepTheOrderOfPropertiesThatEarlierBuildsDidNotSort() {
+        with("", system -> {
+            final SerializedPayloads<ObjectNode> trees = codec(system, ObjectNode.class);
+            final ObjectNode tree =
+                    JsonNodeFactory.instance.objectNode().put("b", 1).put("a", 2);
+            assertThat(trees.configuredKey(tree, trees.encodeKey(tree)).map(HexFormat.of()::formatHex))
+                    .contains("01a2616201616102");
+
+            final SerializedPayloads<KeySamples.Open> beans = codec(system, KeySamples.Open.class);
+            final KeySamples.Open bean = new KeySamples.Open();
+            List.of("c", "a", "bb", "d3").forEach(name -> bean.more.put(name, 1));
+            assertThat(beans.configuredKey(bean, beans.encodeKey(bean)).map(HexFormat.of()::formatHex))
+                    .contains("01bf6163016161016262620162643301ff");
         });
     }
 }
