@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
@@ -39,6 +40,12 @@ final class OtherSpellingsTest {
             "pekko.serialization.jackson.serialization-features.WRITE_DATES_AS_TIMESTAMPS = on";
 
     record Invoice(String customer, LocalDate due) {}
+
+    /** An invoice after a release has dropped its customer. */
+    record Due(LocalDate due) {}
+
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record LenientDue(LocalDate due) {}
 
     /** With the accessors that Lombok generates, which Jackson takes for further properties. */
     static final class Tile {
@@ -169,6 +176,27 @@ final class OtherSpellingsTest {
 
             assertThat(map.get(TWICE)).isNull();
             assertThat(map).hasSize(3);
+        }
+    }
+
+    @Test
+    void shouldNotTakeKeysWithADroppedFieldForOneKey() throws Exception {
+        assertLeavesInvoicesAlone(Due.class, new Due(DAY));
+        assertLeavesInvoicesAlone(LenientDue.class, new LenientDue(DAY));
+    }
+
+    private <K> void assertLeavesInvoicesAlone(final Class<K> type, final K key) throws Exception {
+        try (LoneNode node = start("")) {
+            final Map<K, String> map = ReplicatedMap.open(
+                            node.totemic(),
+                            "invoices",
+                            MapSettings.of(type, String.class).durable())
+                    .asMap();
+
+            assertThat(map.put(key, "new")).isNull();
+            assertThat(map.remove(key)).isEqualTo("new");
+
+            assertThat(map.values()).containsExactlyInAnyOrder("a", "b", "c", "first", "second");
         }
     }
 }

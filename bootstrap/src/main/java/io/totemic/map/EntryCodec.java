@@ -73,7 +73,7 @@ record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean ha
 
     private Bytes respell(final Bytes stored) {
         try {
-            return Bytes.of(((SerializedPayloads<K>) keys).encodeKey(key(stored)));
+            return Bytes.of(((SerializedPayloads<K>) keys).respell(stored.content()));
         } catch (final RuntimeException | LinkageError | StackOverflowError noKeyOfThisNode) {
             // This runs on the replica, which must apply the write whatever the classes of the application do.
             return stored;

@@ -61,6 +61,7 @@ final class BoundTypes {
                 same -> new JacksonForms(
                         configured.constructType(type),
                         configured,
+                        configured,
                         new Lazy<>(() -> forKeys(FixedSettings.mapper(format))),
                         new Lazy<>(() -> forKeys(FixedSettings.imposedOn(configured)))));
     }
@@ -82,6 +83,14 @@ final class BoundTypes {
                     result.failed().get().getMessage(), result.failed().get());
         }
         return result.get();
+    }
+
+    /** Like {@link #read}, but fails where Jackson would skip a property that the class does not have. */
+    Object readStrictly(final Envelope envelope, final Class<?> declared) throws IOException {
+        final Optional<Class<?>> type = readInAnyForm(envelope, declared).map(Object::getClass);
+        return type.isPresent() && serializerOf(type.get()) instanceof JacksonSerializer jackson
+                ? formsOf(type.get(), jackson).strict().read(envelope.content(), 0)
+                : read(envelope, declared);
     }
 
     /**

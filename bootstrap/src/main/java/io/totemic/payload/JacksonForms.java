@@ -28,14 +28,18 @@ final class JacksonForms {
     /** Skips no property: it would make an empty object of anything that a deserializer of the application rejects. */
     private final Supplier<ObjectReader> tolerantWithoutApplication;
 
+    private final Supplier<JacksonForms> strict;
+
     /**
      * @param configured reads and writes as the application is set up
+     * @param plain also writes the properties that a class computes
      * @param fixed writes keys, and has nothing of the application
      * @param withModules writes keys that need a module of the application
      */
     JacksonForms(
             final JavaType type,
             final ObjectMapper configured,
+            final ObjectMapper plain,
             final Supplier<ObjectMapper> fixed,
             final Supplier<ObjectMapper> withModules) {
         final ObjectMapper timed = OtherSettings.withMilliseconds(configured);
@@ -53,6 +57,17 @@ final class JacksonForms {
                         .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                         .with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY));
         wrapped = new Lazy<>(() -> tolerant.get().with(DeserializationFeature.UNWRAP_ROOT_VALUE));
+        strict = new Lazy<>(() -> new JacksonForms(
+                type,
+                KnownProperties.requiredBy(configured, plain),
+                plain,
+                new Lazy<>(() -> KnownProperties.requiredBy(fixed.get(), fixed.get())),
+                withModules));
+    }
+
+    /** The same forms, which refuse bytes with a property that their class does not have. */
+    JacksonForms strict() {
+        return strict.get();
     }
 
     /** The writers of keys that no setting changes. The first one that loses nothing is used. */

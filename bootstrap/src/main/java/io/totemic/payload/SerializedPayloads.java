@@ -81,6 +81,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         forms = new JacksonForms(
                 type,
                 mappers.values(),
+                mappers.plain(),
                 new Lazy<>(() -> Mappers.of(FixedSettings.mapper(FixedSettings.Format.CBOR))
                         .keys()),
                 new Lazy<>(() -> Mappers.of(FixedSettings.imposedOn(configured)).keys()));
@@ -94,7 +95,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     /**
      * Like {@link #encode}, with bytes that depend only on the fields of the key. Stored bytes {@code k} for which
-     * {@code encodeKey(decode(k))} differs from {@code k} are another spelling of that key.
+     * {@link #respell} differs from {@code k} are another spelling of that key.
      */
     public byte[] encodeKey(final T key) {
         final Optional<Envelope> primitive = Envelope.ofPrimitive(key);
@@ -115,6 +116,15 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                     null);
         }
         return bytes;
+    }
+
+    /**
+     * The canonical bytes of a stored key.
+     *
+     * @throws UnreadableMessageException also if the key has a property that its class does not have
+     */
+    public byte[] respell(final byte[] stored) {
+        return encodeKey(decode(stored, true));
     }
 
     /** Empty for a class that only a serializer of its own can write. */
@@ -351,14 +361,18 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // Jackson reads the type; type arguments of a bound class are up to its serializer
     public T decode(final byte[] payload) {
+        return decode(payload, false);
+    }
+
+    @SuppressWarnings("unchecked") // Jackson reads the type; type arguments of a bound class are up to its serializer
+    private T decode(final byte[] payload, final boolean isStrict) {
         final ByteBuffer buffer = ByteBuffer.wrap(payload);
         try {
             final byte kind = buffer.get();
             return switch (kind) {
-                case CBOR -> (T) forms.read(payload, 1);
-                case SERIALIZED -> (T) open(Envelope.read(buffer));
+                case CBOR -> (T) (isStrict ? forms.strict() : forms).read(payload, 1);
+                case SERIALIZED -> (T) open(Envelope.read(buffer), isStrict);
                 default -> throw new UnreadableMessageException("it begins with " + kind + ", must be 1 or 2", null);
             };
         } catch (final IOException | BufferUnderflowException | IllegalArgumentException e) {
@@ -367,8 +381,9 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
     }
 
-    private Object open(final Envelope envelope) throws IOException {
-        final Object message = bound.read(envelope, type.getRawClass());
+    private Object open(final Envelope envelope, final boolean isStrict) throws IOException {
+        final Object message =
+                isStrict ? bound.readStrictly(envelope, type.getRawClass()) : bound.read(envelope, type.getRawClass());
         if (!type.getRawClass().isInstance(message)) {
             throw new IOException("it is "
                     + (message == null ? "null" : "a " + message.getClass().getName()));

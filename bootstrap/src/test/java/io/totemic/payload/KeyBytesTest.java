@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -22,16 +24,19 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.totemic.PayloadType;
+import io.totemic.UnreadableMessageException;
 import io.totemic.UnsendableMessageException;
 import io.totemic.payload.KeySamples.Invoice;
 import io.totemic.payload.KeySamples.Kind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
@@ -91,6 +96,28 @@ final class KeyBytesTest {
         int number;
     }
 
+    record Regional(int amount, String region) {}
+
+    static final class Ignoring {
+        int amount;
+
+        @JsonIgnore
+        String region;
+    }
+
+    record Lenient(
+            @JsonIgnoreProperties(ignoreUnknown = true) KeySamples.Computing content) {}
+
+    static final class ComputingBean {
+        int amount;
+
+        public boolean isLarge() {
+            return amount > 9;
+        }
+    }
+
+    record BoundRegional(LocalDate day, String region) {}
+
     static List<String> linesOf(final String file) throws IOException {
         return Files.readAllLines(Path.of("src/test/resources", file)).stream()
                 .filter(line -> !line.startsWith("#"))
@@ -148,7 +175,9 @@ final class KeyBytesTest {
         for (final String line : lines) {
             final String[] words = line.split(" ");
             if (words[1].equals(kind.name())) {
-                softly.assertThat(codec.encodeKey(codec.decode(HexFormat.of().parseHex(words[3]))))
+                final byte[] stored = HexFormat.of().parseHex(words[3]);
+                softly.assertThat(codec.respell(stored)).as(line).isEqualTo(codec.encodeKey(codec.decode(stored)));
+                softly.assertThat(codec.encodeKey(codec.decode(stored)))
                         .as(line)
                         .asHexString()
                         .isEqualToIgnoringCase(
@@ -254,5 +283,47 @@ final class KeyBytesTest {
             assertThat(beans.configuredKey(bean, beans.encodeKey(bean)).map(HexFormat.of()::formatHex))
                     .contains("01bf6163016161016262620162643301ff");
         });
+    }
+
+    @Test
+    void shouldRespellAKeyWithComputedPropertiesButNoneWithUnknownOnes() {
+        with("", system -> {
+            final SerializedPayloads<KeySamples.Computing> records = codec(system, KeySamples.Computing.class);
+            final KeySamples.Computing key = new KeySamples.Computing(10);
+            final byte[] canonical = records.encodeKey(key);
+            final byte[] former = records.formerKey(key, canonical).orElseThrow();
+            assertThat(records.respell(former)).isEqualTo(canonical);
+            assertThat(codec(system, ComputingBean.class).respell(former)).isEqualTo(canonical);
+
+            final Regional regional = new Regional(10, "eu");
+            final byte[] wider = codec(system, Regional.class).encodeKey(regional);
+            assertNoSpelling(records, wider);
+            assertNoSpelling(codec(system, Ignoring.class), wider);
+            assertNoSpelling(
+                    codec(system, Lenient.class),
+                    new SerializedPayloads<>(system, new PayloadType<KeySamples.Box<Regional>>() {})
+                            .encodeKey(new KeySamples.Box<>(regional)));
+        });
+    }
+
+    @Test
+    void shouldNotRespellABoundKeyWithAnUnknownProperty() {
+        with("", system -> {
+            final SerializedPayloads<KeySamples.Booking> bookings = codec(system, KeySamples.Booking.class);
+            final byte[] own = bookings.encodeKey(new KeySamples.Booking(INVOICE.dueDate(), null));
+            final Envelope envelope = Envelope.read(ByteBuffer.wrap(own, 1, own.length - 1));
+            final byte[] wider =
+                    codec(system, BoundRegional.class).encodeKey(new BoundRegional(INVOICE.dueDate(), "eu"));
+
+            assertNoSpelling(
+                    bookings,
+                    new Envelope(envelope.serializer(), envelope.manifest(), Arrays.copyOfRange(wider, 1, wider.length))
+                            .toPayload());
+        });
+    }
+
+    private static void assertNoSpelling(final SerializedPayloads<?> codec, final byte[] stored) {
+        assertThat(codec.decode(stored)).isNotNull();
+        assertThatThrownBy(() -> codec.respell(stored)).isInstanceOf(UnreadableMessageException.class);
     }
 }
