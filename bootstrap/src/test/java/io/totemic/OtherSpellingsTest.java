@@ -18,15 +18,20 @@ import io.totemic.replicated.Place;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -165,6 +170,49 @@ final class OtherSpellingsTest {
                 .filteredOn(line -> line.getFormattedMessage().contains("equal keys"))
                 .singleElement()
                 .matches(line -> line.getFormattedMessage().contains(TWICE.toString()));
+    }
+
+    static Stream<Named<Consumer<Map<Invoice, String>>>> removals() {
+        return Stream.of(
+                Named.of("by value", map -> assertThat(map.remove(TWICE, "second"))
+                        .isTrue()),
+                Named.of("by a function", map -> assertThat(map.compute(TWICE, (key, value) -> null))
+                        .isNull()),
+                Named.of("by a predicate", map -> assertThat(map.values().removeIf("second"::equals))
+                        .isTrue()),
+                Named.of("by an iterator", map -> {
+                    final Iterator<String> values = map.values().iterator();
+                    while (values.hasNext()) {
+                        if (values.next().equals("second")) {
+                            values.remove();
+                        }
+                    }
+                }));
+    }
+
+    @ParameterizedTest
+    @MethodSource("removals")
+    void shouldNotBringBackASupersededValue(final Consumer<Map<Invoice, String>> removal) throws Exception {
+        try (LoneNode node = start("")) {
+            final Map<Invoice, String> map = invoices(node).asMap();
+
+            removal.accept(map);
+
+            assertThat(map.get(TWICE)).isNull();
+            assertThat(map).hasSize(3);
+        }
+    }
+
+    @Test
+    void shouldKeepTheEarlierEntryIfTheLaterOneIsRemovedByItsVersion() throws Exception {
+        try (LoneNode node = start("")) {
+            final ReplicatedMap<Invoice, String> map = invoices(node);
+
+            assertThat(get(map.remove(TWICE, get(map.get(TWICE)).orElseThrow().version())))
+                    .isTrue();
+
+            assertThat(map.asMap().get(TWICE)).isEqualTo("first");
+        }
     }
 
     @Test

@@ -170,7 +170,7 @@ final class Batches<K, V> {
 
     private void flush(final Consumer<EncodedWrites> send) {
         if (!changes.isEmpty()) {
-            final EncodedWrites batch = new EncodedWrites(changes, keys, false);
+            final EncodedWrites batch = new EncodedWrites(changes, keys, false, false);
             changes = new ArrayList<>();
             keys = new ArrayList<>();
             bytes = 0;

@@ -12,17 +12,19 @@ import java.util.List;
  *
  * @param keys the key of each change
  * @param wantsFormer whether the caller needs the entry that was under the first key
+ * @param hasChosenVersions whether the application has named the versions in the conditions, and with them one of the
+ *     entries of a key that has several
  */
-record EncodedWrites(List<Change> changes, List<EncodedKey> keys, boolean wantsFormer) {
+record EncodedWrites(List<Change> changes, List<EncodedKey> keys, boolean wantsFormer, boolean hasChosenVersions) {
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
 
     static EncodedWrites of(final EncodedKey key, final Change change) {
-        return new EncodedWrites(List.of(change), List.of(key), false);
+        return new EncodedWrites(List.of(change), List.of(key), false, false);
     }
 
     EncodedWrites wantingFormer() {
-        return new EncodedWrites(changes, keys, true);
+        return new EncodedWrites(changes, keys, true, hasChosenVersions);
     }
 
     long bytes() {

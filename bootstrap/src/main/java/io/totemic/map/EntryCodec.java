@@ -88,7 +88,7 @@ record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean ha
             encoded.add(key);
             changes.add(change(key, write));
         }
-        return new EncodedWrites(changes, encoded, false);
+        return new EncodedWrites(changes, encoded, false, true);
     }
 
     /** One change, for a key that has been encoded before. */

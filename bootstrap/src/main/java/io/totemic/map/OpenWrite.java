@@ -70,6 +70,8 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
                 if (guards.size() > before && state.entries().containsKey(change.key())) {
                     found.set(i);
                 }
+            } else if (key.isExact() && change.action() == Change.Action.REMOVE) {
+                removeSuperseded(key.bytes(), state, guards);
             }
             areCanonical &= !key.isExact() && change.key().equals(key.bytes());
             change = change.withSpareTicks(hints.spareTicks());
@@ -79,7 +81,21 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
         return new MapCommand.Write(changes, limitBytes, hints.withCanonicalKeys(areCanonical));
     }
 
-    private static Change underStoredKey(
+    /** Otherwise an earlier entry of the key would count again when its latest one is removed. */
+    private static void removeSuperseded(final Bytes removed, final MapState state, final List<Change> guards) {
+        final Bytes canonical = state.spellings().canonicalOf(removed);
+        if (state.spellings().duplicated().contains(canonical)) {
+            final List<Bytes> stored = new EncodedKey(canonical, null, null, false).storedIn(state);
+            if (stored.get(0).equals(removed)) {
+                stored.stream()
+                        .skip(1)
+                        .forEach(each ->
+                                guards.add(removal(each).ifStill(state.entries().get(each))));
+            }
+        }
+    }
+
+    private Change underStoredKey(
             final Change change, final EncodedKey key, final Observation<MapState> replica, final List<Change> guards) {
         final MapState state = replica.view().state();
         final Bytes created = key.createdOn(replica.capabilities());
@@ -91,31 +107,35 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
             }
             return change.withKey(created);
         }
-        final Bytes target = targetAmong(stored, change, state);
+        final boolean isRemoval = change.action() == Change.Action.REMOVE;
+        final boolean namesEntry =
+                isRemoval && writes.hasChosenVersions() && change.condition().version() != null;
+        final Bytes target = namesEntry ? namedAmong(stored, change, state) : stored.get(0);
         if (stored.size() > 1) {
             stored.forEach(each -> guards.add(check(each, state.entries().get(each))));
         } else if (!target.equals(created)) {
             // If the entry is removed meanwhile, another node may create it under the other bytes.
             guards.add(Change.of(target, Condition.PRESENT, Change.Action.CHECK, null));
         }
-        if (change.action() == Change.Action.REMOVE && change.condition().version() == null) {
-            stored.stream()
-                    .filter(each -> !each.equals(target))
-                    .forEach(each -> guards.add(Change.of(each, Condition.ANY, Change.Action.REMOVE, null)));
+        if (isRemoval && !namesEntry) {
+            stored.stream().filter(each -> !each.equals(target)).forEach(each -> guards.add(removal(each)));
         }
         return change.withKey(target);
     }
 
-    /** The latest entry of a key. Only a removal can name an earlier one, by its version. */
-    private static Bytes targetAmong(final List<Bytes> stored, final Change change, final MapState state) {
+    /** The entry with the version that the change names, or else the latest one. */
+    private static Bytes namedAmong(final List<Bytes> stored, final Change change, final MapState state) {
         return stored.stream()
-                .filter(each -> change.action() == Change.Action.REMOVE
-                        && state.entries()
-                                .get(each)
-                                .version()
-                                .equals(change.condition().version()))
+                .filter(each -> state.entries()
+                        .get(each)
+                        .version()
+                        .equals(change.condition().version()))
                 .findFirst()
                 .orElse(stored.get(0));
+    }
+
+    private static Change removal(final Bytes key) {
+        return Change.of(key, Condition.ANY, Change.Action.REMOVE, null);
     }
 
     private static Change check(final Bytes key, final Stored current) {
