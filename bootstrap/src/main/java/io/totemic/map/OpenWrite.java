@@ -111,9 +111,11 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
         final boolean namesEntry =
                 isRemoval && writes.hasChosenVersions() && change.condition().version() != null;
         final Bytes target = namesEntry ? namedAmong(stored, change, state) : stored.get(0);
-        if (stored.size() > 1) {
-            stored.forEach(each -> guards.add(check(each, state.entries().get(each))));
-        } else if (!target.equals(created)) {
+        // The version of the target is not guarded, or the write could lose to its other writers for ever.
+        stored.stream()
+                .filter(each -> !each.equals(target))
+                .forEach(each -> guards.add(check(each, state.entries().get(each))));
+        if (stored.size() > 1 || !target.equals(created)) {
             // If the entry is removed meanwhile, another node may create it under the other bytes.
             guards.add(Change.of(target, Condition.PRESENT, Change.Action.CHECK, null));
         }
