@@ -247,4 +247,21 @@ final class OtherSpellingsTest {
             assertThat(map.values()).containsExactlyInAnyOrder("a", "b", "c", "first", "second");
         }
     }
+
+    @Test
+    void shouldReadInOrderBehindWritesThatWaitForOneToAnotherSpelling() throws Exception {
+        try (LoneNode node = start("")) {
+            final ReplicatedMap<Invoice, String> map = invoices(node);
+            final Invoice old = new Invoice("timestamps", DAY);
+            final Invoice fresh = new Invoice("fresh", DAY);
+            assertThat(map.asMap().get(old)).isEqualTo("a");
+
+            for (int i = 0; i < 20; i++) {
+                map.put(old, "b");
+            }
+            map.put(fresh, "new");
+
+            assertThat(map.asMap().remove(fresh, "new")).isTrue();
+        }
+    }
 }

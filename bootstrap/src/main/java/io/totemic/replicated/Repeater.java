@@ -27,7 +27,9 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -140,6 +142,9 @@ public final class Repeater<S, C, R, M> {
         }
     }
 
+    /** An ordered read that must not overtake the calls up to this number. */
+    private record HeldRead<S>(long after, BiConsumer<Answer<S>, BooleanSupplier> client) {}
+
     private final Subject<S, C, R> subject;
     private final TimerScheduler<M> timers;
     private final Function<Signal<S, R>, M> wrap;
@@ -148,6 +153,7 @@ public final class Repeater<S, C, R, M> {
     private final ActorRef<Command<Remembered<S, R>, Numbered<C>, Result<R>>> replica;
     private final Patience<M> patience;
     private final TreeMap<Long, Call> calls = new TreeMap<>();
+    private final Deque<HeldRead<S>> heldReads = new ArrayDeque<>();
     private Observation<S> latest;
     private Place name = Place.NONE;
     private boolean isNaming;
@@ -228,6 +234,7 @@ public final class Repeater<S, C, R, M> {
     public void withdraw(final long number) {
         if (calls.containsKey(number)) {
             giveUp(number, new TryAgain<>("it was withdrawn"), new Unknown<>("it was withdrawn"));
+            releaseReads();
         }
     }
 
@@ -235,17 +242,47 @@ public final class Repeater<S, C, R, M> {
     public void expire(final long number) {
         if (calls.containsKey(number)) {
             onPatienceOver(List.of(number));
+            releaseReads();
         }
     }
 
     /**
-     * A linearizable read, without repetition. The client runs on the replica. Beside the answer it gets what tells any
-     * thread whether that state is still the latest of all.
+     * A linearizable read, without repetition. The client runs on the replica or on the actor. Beside the answer it
+     * gets what tells any thread whether that state is still the latest of all.
      *
-     * @param isOrdered whether it must follow the commands that were sent, even if it could be leased
+     * @param isOrdered whether it must follow the commands that were added, even if it could be leased. It waits no
+     *     longer than they do.
      */
     public void read(final boolean isOrdered, final BiConsumer<Answer<S>, BooleanSupplier> client) {
         send();
+        if (!isOrdered) {
+            sendRead(false, client);
+        } else if (heldReads.size() >= PendingCalls.CALLS_MAX) {
+            client.accept(new TryAgain<>(PendingCalls.TOO_MANY), () -> false);
+        } else {
+            heldReads.add(new HeldRead<>(lastNumber, client));
+            releaseReads();
+        }
+    }
+
+    /** Passes on the reads that can no longer overtake a call, and returns whether there were any. */
+    private boolean releaseReads() {
+        final int before = heldReads.size();
+        while (!heldReads.isEmpty()) {
+            // Once a series is over, any call that is still open may have to be sent again.
+            final Long firstToSend = calls.higherKey(isSeriesOver ? 0 : sentUpTo);
+            if (firstToSend == null || firstToSend > heldReads.element().after) {
+                sendRead(true, heldReads.remove().client);
+            } else if (lacksQuorum()) {
+                heldReads.remove().client.accept(new NotQuorate<>(), () -> false);
+            } else {
+                break;
+            }
+        }
+        return heldReads.size() < before;
+    }
+
+    private void sendRead(final boolean isOrdered, final BiConsumer<Answer<S>, BooleanSupplier> client) {
         replica.tell(new CallRead<>(
                 isOrdered,
                 (answer, isLatest) -> client.accept(
@@ -275,19 +312,24 @@ public final class Repeater<S, C, R, M> {
     public void end(final String reason) {
         ended = ended.isEmpty() ? reason : ended;
         List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(ended), new Unknown<>(ended)));
+        releaseReads();
     }
 
     /** Why nothing is executed now. */
     public <T> Answer<T> obstacle() {
-        if (latest != null
-                && latest.view().role() == Role.SUSPENDED
-                && latest.view().ring() != null) {
+        if (lacksQuorum()) {
             return new NotQuorate<>();
         }
         return new TryAgain<>(subject.node
                 .replicas()
                 .reasonOf(subject.group)
                 .orElse("the ring or the disks have not kept up with the calls"));
+    }
+
+    private boolean lacksQuorum() {
+        return latest != null
+                && latest.view().role() == Role.SUSPENDED
+                && latest.view().ring() != null;
     }
 
     /** Handles a signal. */
@@ -369,7 +411,14 @@ public final class Repeater<S, C, R, M> {
         return latest != null && latest.view().isServing();
     }
 
+    /** Sends what can be sent, commands and ordered reads in the order of their calls. */
     private void send() {
+        do {
+            sendCommands(heldReads.isEmpty() ? lastNumber : heldReads.element().after);
+        } while (releaseReads());
+    }
+
+    private void sendCommands(final long last) {
         if (calls.isEmpty() || !isServing() || name.equals(Place.NONE)) {
             return;
         }
@@ -377,7 +426,7 @@ public final class Repeater<S, C, R, M> {
         final List<Long> numbers = new ArrayList<>();
         final List<Numbered<C>> commands = new ArrayList<>();
         for (final Map.Entry<Long, Call> next : calls.tailMap(sentUpTo, false).entrySet()) {
-            if (isSeriesOver || inFlight == IN_FLIGHT_MAX) {
+            if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last) {
                 break;
             }
             final Call call = next.getValue();
