@@ -20,7 +20,7 @@ public enum Reason {
     NOT_READY,
     /**
      * Nothing was done: there is quorum, but an absent node may have a more recent state, or all nodes have lost it. It
-     * ends when the absent nodes return, or with {@link io.totemic.Replicas#begin}.
+     * ends when the absent nodes return, or with {@link io.totemic.Replicas#forceRecovery}.
      */
     FORGOTTEN,
     /** Nothing was done: the map would exceed its limit. Writes that make it smaller are still possible. */
