@@ -48,7 +48,11 @@ final class Gather extends MembershipState {
             // from another ring is not adopted, so two such nodes with different failed lists would otherwise answer
             // each other's JOINs forever.
             final ProcessSets before = fsm.sets();
-            fsm.merge(join, nowNs);
+            if (wouldSplitMajority(join)) {
+                fsm.exclude(NodeSet.of(join.sender()));
+            } else {
+                fsm.merge(join, nowNs);
+            }
             if (!fsm.sets().equals(before)) {
                 fsm.enterGather(GatherReason.MERGE_DURING_JOIN, nowNs, out);
                 // Differs from Corosync: if the sender's sets equal the merged ones, it counts as agreeing at once.
@@ -56,6 +60,18 @@ final class Gather extends MembershipState {
                 fsm.onJoinAgain(join, nowNs, out);
             }
         }
+    }
+
+    /**
+     * Whether the JOIN would leave no majority, although the members that agree with this node are one. Differs from
+     * Corosync, which would adopt its failed list. A late member may have it from a node that the others have excluded.
+     */
+    private boolean wouldSplitMajority(final Join join) {
+        return fsm.judgesByProgress()
+                && !join.isLeave()
+                && fsm.installedMembers().contains(join.sender())
+                && fsm.isMajority(consensus.and(fsm.installedMembers()).minus(join.sender()))
+                && !fsm.isMajority(fsm.sets().candidates().minus(join.failedList()));
     }
 
     /** Consensus: every candidate has sent a JOIN with exactly the sets of this node. Paper section 5.1. */

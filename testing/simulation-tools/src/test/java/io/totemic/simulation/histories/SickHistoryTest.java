@@ -50,6 +50,13 @@ class SickHistoryTest {
         assertThat(violationsOf(762871073656L, 1)).isEmpty();
     }
 
+    /** A late member passed on the failed list of an excluded node, and a healthy member adopted it. */
+    @Test
+    @Tag("full")
+    void shouldNotSplitAMajorityThatHasAgreed() {
+        assertThat(violationsOf(612506471852L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
