@@ -104,8 +104,11 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     /** The process of {@code node} has ended. */
     public record NodeEnded(NodeId node) implements Command {}
 
-    /** Pulses show that these members are silent, stall, or have lost another member. */
+    /** Pulses show that these members are silent or stall. */
     public record NodesSilent(NodeSet nodes) implements Command {}
+
+    /** Pulses show that this member and another one miss each other. */
+    public record LinkBroken(NodeSet end) implements Command {}
 
     /** Pulses show that exactly these nodes are not fit to return yet. */
     public record KeepOut(NodeSet nodes) implements Command {}
@@ -271,6 +274,9 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                 .onMessage(
                         NodesSilent.class,
                         m -> step(MembershipInput.NODE_SILENT, () -> fsm.onSilent(m.nodes(), time.nowNs(), effects)))
+                .onMessage(
+                        LinkBroken.class,
+                        m -> step(MembershipInput.NODE_SILENT, () -> fsm.onLinkBroken(m.end(), time.nowNs(), effects)))
                 .onMessage(LeaseEnded.class, m -> {
                     if (m.hasRunOut() && isOperationalOn(m.ringId())) {
                         health.check().onEndingRing(time.nowNs());

@@ -201,6 +201,16 @@ public final class MembershipFsm {
         }
     }
 
+    /**
+     * This member and another one miss each other. That proves nothing once a member has been excluded, which may be the
+     * other end. If the link is really broken, the next ring stands still, and the health check finds it.
+     */
+    public void onLinkBroken(final NodeSet end, final long nowNs, final Effects<MembershipEffect> out) {
+        if (formation.sets().failedList().and(formation.installedMembers()).isEmpty()) {
+            onSilent(end, nowNs, out);
+        }
+    }
+
     /** This node cannot continue on {@code ring} with the lease that it has. */
     public void onLeaseEnded(final RingId ring, final long nowNs, final Effects<MembershipEffect> out) {
         if (formation.isListening() && ring.equals(formation.ringId()) && formation.state() instanceof Operational) {

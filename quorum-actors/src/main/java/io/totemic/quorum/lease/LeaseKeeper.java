@@ -238,7 +238,12 @@ public final class LeaseKeeper {
     private void apply(final SilenceEffect effect) {
         if (effect instanceof SilenceEffect.Exclude exclude) {
             log.excluded(exclude, silenceNs());
-            environment.membership().tell(new MembershipActor.NodesSilent(exclude.nodes()));
+            environment
+                    .membership()
+                    .tell(
+                            exclude.cause() == SilenceEffect.Cause.BROKEN_LINK
+                                    ? new MembershipActor.LinkBroken(exclude.nodes())
+                                    : new MembershipActor.NodesSilent(exclude.nodes()));
         } else if (effect instanceof SilenceEffect.KeepOut keepOut) {
             environment.membership().tell(new MembershipActor.KeepOut(keepOut.nodes()));
         } else if (effect instanceof SilenceEffect.Banned banned) {

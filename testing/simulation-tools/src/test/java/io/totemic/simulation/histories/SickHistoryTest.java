@@ -57,6 +57,13 @@ class SickHistoryTest {
         assertThat(violationsOf(612506471852L, 1)).isEmpty();
     }
 
+    /** An excluded node and a healthy one missed each other, and the healthy one was the higher end of that link. */
+    @Test
+    @Tag("full")
+    void shouldNotCountTheLinksOfAnExcludedNode() {
+        assertThat(violationsOf(185724190782L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
