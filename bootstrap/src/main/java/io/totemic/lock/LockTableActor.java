@@ -432,12 +432,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             // Candidates wait in any case, and an election that is opened late must not make all nodes unready.
             return "";
         }
-        if (view == null || view.state().isStarting()) {
-            return Locks.STARTING;
+        if (watch.standing() != RingWatch.Standing.IN_FORCE) {
+            return watch.delayOfLease().orElse("the lock table is not in force yet");
         }
-        return watch.standing() == RingWatch.Standing.IN_FORCE
-                ? ""
-                : watch.delayOfLease().orElse("the lock table is not in force yet");
+        return view.state().isStarting() ? Locks.STARTING : "";
     }
 
     private void onAnswered(final Answered answered) {
