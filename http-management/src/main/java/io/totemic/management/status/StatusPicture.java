@@ -124,8 +124,10 @@ public final class StatusPicture {
         for (final PeerStatus peer : sources.view().membership().peers()) {
             if (peer.isQuarantined() && !members.contains(peer.node())) {
                 links.add("node " + peer.node() + " was lost or excluded " + count(peer.exclusions(), "time")
-                        + " and cannot return before it has been quiet for "
-                        + Times.length(TimeUnit.NANOSECONDS.toMillis(peer.holdNs())));
+                        + (peer.holdNs() == 0
+                                ? " and returns when it and all members hear each other"
+                                : " and cannot return before it has been quiet for "
+                                        + Times.length(TimeUnit.NANOSECONDS.toMillis(peer.holdNs()))));
             }
         }
         return links;
