@@ -202,8 +202,8 @@ public final class MembershipFsm {
     }
 
     /**
-     * This member and another one miss each other. That proves nothing once a member has been excluded, which may be the
-     * other end. If the link is really broken, the next ring stands still, and the health check finds it.
+     * This member and another one miss each other. That proves nothing once a member has been excluded, which may be
+     * the other end. If the link is really broken, the next ring stands still, and the health check finds it.
      */
     public void onLinkBroken(final NodeSet end, final long nowNs, final Effects<MembershipEffect> out) {
         if (formation.sets().failedList().and(formation.installedMembers()).isEmpty()) {
