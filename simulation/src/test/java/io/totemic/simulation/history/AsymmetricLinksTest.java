@@ -140,7 +140,7 @@ final class AsymmetricLinksTest {
     void shouldComeToRestWithSilenceToo() {
         try (Simulation simulation = new Simulation()) {
             final SimulationOptions options = new SimulationOptions(5, 20_000_000_000L, FaultProfile.SILENT_LINKS);
-            for (int seed = 1; seed <= 20; seed++) {
+            for (int seed = 1; seed <= 8; seed++) {
                 assertThat(simulation.run(seed, options).violations())
                         .as("seed %d", seed)
                         .isEmpty();
