@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * The locks of ShedLock, as entries with a TTL in a durable map. A job cannot be told that it has lost a lock, so an
  * entry outlasts partitions and restarts until {@code lockAtMostFor} is over. No time of day is compared.
  *
- * <p>An attempt is skipped as soon as the node knows that it has no quorum. A grant that takes longer than half of
+ * <p>An attempt is skipped as soon as the node knows that it has no quorum. A grant that takes longer than 90 % of
  * {@code lockAtLeastFor} is given back, since another node may have run the job for the same firing meanwhile.
  *
  * <p>Safe from any thread. Create one on each node.
@@ -135,9 +135,9 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
             if (atLeastNs == 0) {
                 return Math.max(atMostNs, ANSWER_MARGIN.toNanos());
             }
-            // The other half is for a node whose clock is ahead, and which has therefore run the job earlier.
-            final long halfNs = atLeastNs / 2;
-            return wasInterrupted ? halfNs : Math.max(halfNs, ANSWER_MARGIN.toNanos());
+            // A tenth is left for a node whose clock is ahead, and which has therefore run the job earlier.
+            final long safeNs = atLeastNs - atLeastNs / 10;
+            return wasInterrupted ? safeNs : Math.max(safeNs, ANSWER_MARGIN.toNanos());
         }
     }
 
