@@ -42,7 +42,7 @@ import org.apache.pekko.actor.typed.Behavior;
  *       describes. After the loss of a node, only the locks that it held wait for the takeover delay.
  * </ul>
  *
- * <p>The locks are in memory, about 750 bytes of heap each. Their encoded table has at most 64 MiB.
+ * <p>The locks are in memory, about 680 bytes of heap each. Their encoded table has at most 64 MiB.
  *
  * <p>Quorum means a primary ring here: one with a majority of the nodelist's votes. With {@code totemic { fencing:
  * external }} any quorate ring grants, also each half under {@code two_node}. Then only that fencing keeps holders
