@@ -18,7 +18,8 @@ import java.util.List;
  *   <tr><td>a round, a report or a chunk<td>half a limit<td>tells the nodes of those members, see {@link Vigil}
  *   <tr><td>members that stand aside<td>half a limit<td>calls them back
  *   <tr><td>a ring on which reopened states count<td>half a limit<td>asks for one
- *   <tr><td>the disks of a majority<td>a limit<td>has banned nodes admitted, and calls members back
+ *   <tr><td>the disks of a majority<td>a limit<td>calls members back; a tick after the ring has carried that call,
+ *       has banned nodes admitted
  *   <tr><td>its own return<td>a tick, then 1 to 16 limits<td>takes part again
  * </table>
  */
@@ -39,6 +40,10 @@ public final class Deadlines {
     private ReplicaMessage.Troubles troubles = ReplicaMessage.Troubles.NONE;
     private long progress;
     private int idleTicks;
+
+    /** Whether the ring has carried a notice of this replica since the last tick. */
+    private boolean isRingMoving;
+
     private int ticksAside;
     private int nextAbsenceTicks;
     private long returnedNs;
@@ -66,12 +71,17 @@ public final class Deadlines {
         }
         idleTicks = progress == rounds.progress() && isWaiting() ? idleTicks + 1 : 0;
         progress = rounds.progress();
+        // While the ring stands still, no disk is missing, and a sick node that was called back would only do harm.
+        if (isRingMoving && idleTicks >= TICKS_PER_LIMIT && rounds.isAwaitingDisks()) {
+            out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.ABSENT_NODES));
+        }
+        isRingMoving = false;
         if (idleTicks > 0 && idleTicks % TICKS_FOR_MEMBERS == 0) {
-            onOverdue(out);
+            onWaitedTooLong(out);
         }
     }
 
-    private void onOverdue(final Effects<ReplicaEffect> out) {
+    private void onWaitedTooLong(final Effects<ReplicaEffect> out) {
         if (rounds.isAwaitingMembers()) {
             final List<GroupMember> awaited = rounds.awaitedMembers();
             say(new ReplicaMessage.Overdue(awaited, rounds.canSpare(awaited)));
@@ -82,8 +92,15 @@ public final class Deadlines {
         }
         if (rounds.isAwaitingDisks() && idleTicks % TICKS_PER_LIMIT == 0) {
             say(new ReplicaMessage.Overdue(rounds.otherMembers(), false));
-            out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.ABSENT_NODES));
+            // Beside an older build no notice is sent, so the ring is assumed to move.
+            isRingMoving = !attendance.isSupported();
         }
+    }
+
+    /** A member has said that it waits too long. */
+    void onOverdue(final GroupMember sender) {
+        isRingMoving |= sender.equals(self);
+        comeBack();
     }
 
     /** Each return costs the others a round, so a replica that keeps stalling stays away for longer. */

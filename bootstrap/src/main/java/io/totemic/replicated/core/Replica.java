@@ -386,7 +386,7 @@ public final class Replica {
         if (notice instanceof ReplicaMessage.Aside aside && sender.equals(self)) {
             ownAbsences = aside.number();
         } else if (notice instanceof ReplicaMessage.Overdue) {
-            deadlines.comeBack();
+            deadlines.onOverdue(sender);
         }
         if (!attendance.onNotice(sender, notice)) {
             return;

@@ -64,6 +64,12 @@ class SickHistoryTest {
         assertThat(violationsOf(185724190782L, 1)).isEmpty();
     }
 
+    /** A ring stood still, its replicas took that for missing disks, and a late node was called back. */
+    @Test
+    void shouldNotCallBackALateNodeBecauseTheRingStandsStill() {
+        assertThat(violationsOf(384490750086L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
