@@ -230,10 +230,10 @@ final class SickHistory implements History {
         if (hasSilence) {
             gapsNs.add(service.longestGap().toNanos());
         }
-        final boolean mayRingChange = event != Event.NOTHING || sick.size() > 1;
+
         final Duration allowed = allowedGap()
                 .multipliedBy(deadlines())
-                .plus(mayRingChange ? distance.multipliedBy(ROTATIONS_FOR_A_RING) : Duration.ZERO);
+                .plus(distance.multipliedBy(ROTATIONS_FOR_A_RING * ringChanges()));
         if (service.longestGap().compareTo(allowed) > 0) {
             mistakes.add("Service: no write for " + service.longestGap() + " " + service.longestGapPlace() + ", where "
                     + allowed + " is allowed");
@@ -251,6 +251,14 @@ final class SickHistory implements History {
                 sick.values().stream()
                         .mapToLong(each -> each == Sickness.LOSSY_LINK ? 2 : 1)
                         .sum());
+    }
+
+    /** How many changes of the ring in a row a distant member may slow. A restart is two: a loss and a return. */
+    private long ringChanges() {
+        if (event == Event.HEALTHY_NODE_RESTARTS) {
+            return 2;
+        }
+        return event != Event.NOTHING || sick.size() > 1 ? 1 : 0;
     }
 
     private Duration toleratedRoundTrip() {
