@@ -81,6 +81,10 @@ final class DiscoveredMember {
         }
     }
 
+    static String describe(final long message) {
+        return "message " + (int) message + " of node " + (message >>> Integer.SIZE);
+    }
+
     private void onEvents(final List<MemberEvent> events) {
         synchronized (received) {
             for (final MemberEvent event : events) {

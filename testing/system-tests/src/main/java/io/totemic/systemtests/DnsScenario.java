@@ -36,6 +36,7 @@ final class DnsScenario extends Scenario {
     private static final String SERVICE = "ring.test";
     private static final String ADDRESSES = "127.0.21.";
     private static final long SETTLED_WITHIN_S = 90;
+    private static final long DELIVERED_WITHIN_S = 10;
 
     @Option(names = "--from", defaultValue = "3", description = "Nodes at the beginning and at the end.")
     private int least;
@@ -89,6 +90,7 @@ final class DnsScenario extends Scenario {
             for (final DiscoveredMember member : running.values()) {
                 member.finish();
             }
+            awaitLastMessages();
             claimOrder();
         } finally {
             for (final DiscoveredMember member : running.values()) {
@@ -178,6 +180,23 @@ final class DnsScenario extends Scenario {
                 && view.configured().stream().mapToInt(NodeConfig::quorumVotes).sum() == nodes.size();
     }
 
+    /**
+     * A sender is done when it has received its own last message, which may still be on its way to the others. A
+     * message that never arrives is reported by the claims.
+     */
+    private void awaitLastMessages() throws InterruptedException {
+        final List<Long> last = new ArrayList<>();
+        for (final DiscoveredMember member : running.values()) {
+            member.sent().stream().max(Long::compare).ifPresent(last::add);
+        }
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DELIVERED_WITHIN_S);
+        for (final DiscoveredMember member : running.values()) {
+            while (!member.received().containsAll(last) && System.nanoTime() - endNs < 0) {
+                Thread.sleep(20);
+            }
+        }
+    }
+
     private void claimOrder() throws InterruptedException {
         final List<DiscoveredMember> all = new ArrayList<>(running.values());
         all.addAll(ended);
@@ -189,7 +208,11 @@ final class DnsScenario extends Scenario {
         final int losses =
                 all.stream().mapToInt(DiscoveredMember::lossesOfQuorum).sum();
         report().claim(losses == 0, "the members were quorate all the time: %d rings without quorum", losses);
-        report().claim(lost.isEmpty(), "node 1 has received all %d messages: %d lost", sent.size(), lost.size());
+        report().claim(
+                        lost.isEmpty(),
+                        "node 1 has received all %d messages; lost: %s",
+                        sent.size(),
+                        lost.stream().sorted().map(DiscoveredMember::describe).toList());
         int different = 0;
         for (final DiscoveredMember member : all) {
             different += Collections.indexOfSubList(order, member.received()) < 0 ? 1 : 0;
