@@ -12,24 +12,28 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Keeps nodes out for a time if beacons cannot show whether they have recovered. The first ban of a node lasts 10 s,
- * and each further one twice as long, up to 160 s.
+ * Keeps nodes out for a time if beacons cannot show whether they have recovered. The first ban of a node lasts ten
+ * deadlines, but at least 10 s, and each further one twice as long, up to 160 s.
  */
 final class Bans {
 
-    static final long FIRST_NS = 10_000_000_000L;
+    private static final long SHORTEST_NS = 10_000_000_000L;
 
-    private static final long LONGEST_NS = 16 * FIRST_NS;
+    private static final long LONGEST_NS = 16 * SHORTEST_NS;
+
+    /** A failed return costs several deadlines. With a shorter ban, the ring would hardly serve between two of them. */
+    private static final int DEADLINES_AT_FIRST = 10;
 
     private record Ban(Symptom symptom, long lengthNs, long untilNs) {}
 
     private final TreeMap<NodeId, Ban> bans = new TreeMap<>();
 
     /** Bans a node, and returns for how long. */
-    long ban(final SickNode culprit, final long nowNs) {
+    long ban(final SickNode culprit, final HealthTimers timers, final long nowNs) {
         final Ban last = bans.get(culprit.node());
         final boolean isForgiven = last == null || nowNs - last.untilNs > LONGEST_NS;
-        final long lengthNs = isForgiven ? FIRST_NS : Math.min(2 * last.lengthNs, LONGEST_NS);
+        final long firstNs = Math.max(SHORTEST_NS, DEADLINES_AT_FIRST * timers.deadlineNs());
+        final long lengthNs = Math.min(isForgiven ? firstNs : 2 * last.lengthNs, LONGEST_NS);
         bans.put(culprit.node(), new Ban(culprit.symptom(), lengthNs, nowNs + lengthNs));
         return lengthNs;
     }

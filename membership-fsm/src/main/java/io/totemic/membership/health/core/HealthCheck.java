@@ -347,7 +347,7 @@ public final class HealthCheck {
         final boolean isUnseen =
                 evidence.reports().values().stream().noneMatch(each -> each.containsKey(culprit.node()));
         if (isUnseen && (culprit.symptom() == Symptom.DATA_LOST || culprit.symptom() == Symptom.ENDS_RINGS)) {
-            out.add(new HealthEffect.Banned(culprit, bans.ban(culprit, nowNs)));
+            out.add(new HealthEffect.Banned(culprit, bans.ban(culprit, timers, nowNs)));
         }
     }
 

@@ -70,6 +70,12 @@ class SickHistoryTest {
         assertThat(violationsOf(384490750086L, 1)).isEmpty();
     }
 
+    /** With long timers, a ban ended before the ring served again, and the banned node stopped the next ring too. */
+    @Test
+    void shouldServeBetweenTwoBansWithLongTimers() {
+        assertThat(violationsOf(792090270831L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
