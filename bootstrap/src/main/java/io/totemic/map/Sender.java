@@ -47,13 +47,18 @@ final class Sender {
             final Hints.Turn turn,
             final boolean isAdmitted,
             final Consumer<WriteOutcome> client) {
-        final int spareTicks = Change.isAnyTimed(writes.changes()) ? ticks.beforeTimedWrite() : 0;
+        final boolean isTimed = Change.isAnyTimed(writes.changes());
+        final int spareTicks = isTimed ? ticks.beforeTimedWrite() : 0;
+        final Runnable onAnswered = isTimed ? ticks.measure() : () -> {};
         final long number = replica.add(new OpenWrite(
                 writes,
                 new Hints(writes.wantsFormer(), hasSpellings, spareTicks, turn),
                 limitBytes,
                 isAdmitted,
-                answer -> client.accept(WriteOutcome.of(answer, role.get(), limitBytes))));
+                answer -> {
+                    onAnswered.run();
+                    client.accept(WriteOutcome.of(answer, role.get(), limitBytes));
+                }));
         return () -> replica.expire(number);
     }
 

@@ -79,6 +79,11 @@ public final class Repeater<S, C, R, M> {
             return false;
         }
 
+        /** Whether the command is not to be sent yet, and later ones wait for it; see {@link Repeater#onReleased}. */
+        default boolean isHeld() {
+            return false;
+        }
+
         /** Whether the last command may turn out to need a revision, so that later ones must wait for it. */
         default boolean isProvisional() {
             return false;
@@ -221,13 +226,22 @@ public final class Repeater<S, C, R, M> {
             calls.put(lastNumber, new Call(request));
             bytes += request.bytes();
             patience.onCall();
-            if (!isSendDue) {
-                // After the calls that are in the mailbox now.
-                isSendDue = true;
-                toSelf.accept(new SendDue<>());
-            }
+            sendSoon();
         }
         return lastNumber;
+    }
+
+    /** A command is no longer {@linkplain Request#isHeld held}, or a held one was withdrawn. */
+    public void onReleased() {
+        sendSoon();
+    }
+
+    /** Sends after the calls that are in the mailbox now. */
+    private void sendSoon() {
+        if (!isSendDue) {
+            isSendDue = true;
+            toSelf.accept(new SendDue<>());
+        }
     }
 
     /** This command is not sent any more. If it is in flight, it may still be executed. */
@@ -426,10 +440,10 @@ public final class Repeater<S, C, R, M> {
         final List<Long> numbers = new ArrayList<>();
         final List<Numbered<C>> commands = new ArrayList<>();
         for (final Map.Entry<Long, Call> next : calls.tailMap(sentUpTo, false).entrySet()) {
-            if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last) {
+            final Call call = next.getValue();
+            if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last || call.request.isHeld()) {
                 break;
             }
-            final Call call = next.getValue();
             sentUpTo = next.getKey();
             inFlight++;
             call.isInFlight = true;

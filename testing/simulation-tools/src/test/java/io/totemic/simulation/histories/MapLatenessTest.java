@@ -16,6 +16,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -75,6 +76,35 @@ final class MapLatenessTest {
 
         assertThat(lateness(step -> {})).hasSize(ENTRIES).allSatisfy(late -> assertThat(late)
                 .isBetween(Duration.ZERO, Duration.ofSeconds(2)));
+    }
+
+    /** Some of so many writes are on their way when another node proposes a tick. */
+    @SimulatedTest(seeds = 2)
+    void shouldStayWellBelowTwoSecondsForWritesThatRaceWithATick(final SimulatedCluster simulated) {
+        open(simulated);
+        final Duration ttl = Duration.ofSeconds(1);
+        final int writes = 600;
+        final Map<String, Duration> due = new TreeMap<>();
+        final List<Duration> late = new ArrayList<>();
+
+        for (int step = 0; late.size() < writes && step < 2 * writes; step++) {
+            final String key = "entry " + step;
+            if (step < writes) {
+                final var unused = maps.get(1 + step % 3)
+                        .put(key, 0L, Lifetime.ttl(ttl))
+                        .thenRun(() -> due.put(key, cluster.now().plus(ttl)));
+            }
+            cluster.runFor(Duration.ofMillis(13));
+            for (final String each : List.copyOf(due.keySet())) {
+                if (maps.values().stream().noneMatch(map -> map.local().containsKey(each))) {
+                    late.add(cluster.now().minus(due.remove(each)));
+                }
+            }
+        }
+
+        assertThat(late).hasSize(writes);
+        assertThat(Collections.min(late)).isPositive();
+        assertThat(Collections.max(late)).isLessThan(Duration.ofMillis(1_750));
     }
 
     /** Each node ticks for a while, and none that ends the entries has seen them being written. */
