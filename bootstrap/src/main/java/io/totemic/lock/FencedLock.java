@@ -33,9 +33,6 @@ public final class FencedLock implements Lock {
     /** How long {@code tryLock} of a holder waits for the end of a change of the ring, however short its timeout is. */
     private static final Duration REENTRY_WAIT_MIN = Duration.ofSeconds(1);
 
-    /** The patience of each request while the table is starting. */
-    private static final Duration START_INTERVAL = Duration.ofMillis(200);
-
     /** How a thread waits; {@code X} is what an interrupt makes it throw. */
     private interface Waiting<X extends Exception> {
         Attempt request(Duration patience) throws X;
@@ -120,8 +117,8 @@ public final class FencedLock implements Lock {
     }
 
     /**
-     * Waits for no holder, but for the answer of the cluster. On a node that is not ready yet, that includes the
-     * takeover delay after the start of the cluster.
+     * Waits for no holder, but for the answer of the cluster. If the table is starting, that includes the rest of its
+     * takeover delay.
      */
     @Override
     public boolean tryLock() {
@@ -140,23 +137,13 @@ public final class FencedLock implements Lock {
         if (hold != null && !hold.isGivenUp()) {
             return enterAgain(hold, waiting, timeout);
         }
-        final Attempt attempt = request(waiting, timeout);
+        final Attempt attempt = waiting.request(timeout);
         if (attempt instanceof Held held) {
             holds.get().put(key, new Hold(held, mode));
         } else if (attempt instanceof NotHeld refused && (timeout == null || locks.isFinal(refused))) {
             throw refusal(refused.explanation());
         }
         return attempt instanceof Held;
-    }
-
-    /** A free lock is not reported as taken just because the table is starting. */
-    private <X extends Exception> Attempt request(final Waiting<X> waiting, final Duration timeout) throws X {
-        final Deadline start = Deadline.after(Hold.IN_DOUBT_MAX);
-        Attempt attempt = waiting.request(timeout);
-        while (attempt instanceof NotHeld refused && refused.explanation().equals(Locks.STARTING) && !start.isOver()) {
-            attempt = waiting.request(START_INTERVAL);
-        }
-        return attempt;
     }
 
     private <X extends Exception> boolean enterAgain(final Hold hold, final Waiting<X> waiting, final Duration timeout)

@@ -32,7 +32,7 @@ import org.apache.pekko.Done;
 public final class LeaderElection implements AutoCloseable {
 
     /** Prefix of the names of the lock tables of elections. */
-    static final String TABLE_PREFIX = "totemic.leader/";
+    private static final String TABLE_PREFIX = "totemic.leader/";
 
     /**
      * Notified when this node begins and ceases to lead. The two methods are called in turns, one at a time,

@@ -80,7 +80,8 @@ public final class LockTable {
      * @param key names the lock; 1 to 1024 characters
      * @param patience how long the owner waits for others, by the clock of its node; {@link Duration#ZERO} if it wants
      *     the lock only if nobody has it or waits for it; null if it waits as long as necessary. The answer of the
-     *     cluster is awaited for up to 5 s even if the patience is shorter
+     *     cluster is awaited for up to 5 s even if the patience is shorter. If the node has quorum and the table is
+     *     starting, the end of its takeover delay is awaited too
      */
     public record Acquire(String key, Mode mode, Duration patience, ActorRef<Event> owner) implements Command {
 
@@ -110,7 +111,8 @@ public final class LockTable {
         }
     }
 
-    record Call(Caller caller, Mode mode, Duration patience) implements Command {}
+    /** With {@code isDeadline}, the request ends with its patience, even if the table is starting. */
+    record Call(Caller caller, Mode mode, Duration patience, boolean isDeadline) implements Command {}
 
     record Withdraw(Caller caller) implements Command {}
 
@@ -139,6 +141,8 @@ public final class LockTable {
     record Compare() implements Command {}
 
     record Timeout(long requestNumber, Duration restForAnswer) implements Command {}
+
+    record AnswerDue(long requestNumber) implements Command {}
 
     record Downgrade(Caller caller) implements Command {}
 

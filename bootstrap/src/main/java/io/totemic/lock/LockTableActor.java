@@ -11,6 +11,7 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.WholeSteps;
 import io.totemic.lock.LockTable.Acquire;
+import io.totemic.lock.LockTable.AnswerDue;
 import io.totemic.lock.LockTable.Answered;
 import io.totemic.lock.LockTable.Attach;
 import io.totemic.lock.LockTable.Call;
@@ -123,6 +124,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private boolean isHandingOver;
 
+    /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
+    private boolean isOpening;
+
     /** Why nothing is granted any more; empty if that is not so. */
     private String refusal = "";
 
@@ -232,6 +236,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             onNews();
         } else if (message instanceof LockTable.Timeout timeout) {
             onTimeout(timeout);
+        } else if (message instanceof AnswerDue due) {
+            onAnswerDue(due.requestNumber());
         } else if (message instanceof LockTable.Downgrade downgrade) {
             onDowngrade(downgrade.caller());
         } else if (message instanceof PatienceOver over) {
@@ -311,6 +317,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final Caller caller = call.caller();
         if (refusal.isEmpty()) {
             caller.onAccepted(add(new Claim(caller.key(), null, caller), call.mode(), call.patience()));
+            if (call.isDeadline() && !call.patience().isZero() && isTimed(call.patience())) {
+                final long number = caller.number();
+                timers.startSingleTimer(number, new PatienceOver(number), call.patience());
+            }
         } else {
             caller.on(notServing(caller.key()), null);
         }
@@ -355,20 +365,31 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final boolean isPatient = patience == null || !patience.isZero();
         final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, effects);
         claims.put(number, claim);
-        if (patience != null && patience.compareTo(PATIENCE_MAX) < 0) {
+        if (isTimed(patience)) {
             final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
             timers.startSingleTimer(
                     number,
-                    isShort ? new LockTable.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new PatienceOver(number),
+                    isShort ? new LockTable.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new AnswerDue(number),
                     isPatient ? patience : ANSWERED_WITHIN);
         }
         return number;
     }
 
+    private static boolean isTimed(final Duration patience) {
+        return patience != null && patience.compareTo(PATIENCE_MAX) < 0;
+    }
+
     private void onTimeout(final LockTable.Timeout timeout) {
         final long number = timeout.requestNumber();
-        timers.startSingleTimer(number, new PatienceOver(number), timeout.restForAnswer());
+        timers.startSingleTimer(number, new AnswerDue(number), timeout.restForAnswer());
         requests.onTimeout(number, effects);
+    }
+
+    private void onAnswerDue(final long number) {
+        if (requests.onAnswerDue(number, effects)) {
+            final Duration rest = watch.longestStart().plus(ANSWERED_WITHIN);
+            timers.startSingleTimer(number, new PatienceOver(number), isTimed(rest) ? rest : PATIENCE_MAX);
+        }
     }
 
     private void onDowngrade(final Caller caller) {
@@ -391,7 +412,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void onNews() {
+        // A node that joins changes the ring, which must not end the wait of the first requests.
+        isOpening = tenure == null && (watch.isSameRing() ? watch.isInForceSoon() : isOpening && !watch.lacksQuorum());
         readiness.because(whyNotReady());
+        if (isOpening) {
+            requests.onOpening();
+            return;
+        }
         if (tenure == null && watch.isStarting()) {
             // The first request must not be refused just because the table was opened a moment ago.
             return;
@@ -426,16 +453,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
     }
 
-    /** Why a free lock would not be granted although the replica serves; empty if it would be. */
+    /** Why a free lock could be refused although the replica serves; empty if it is granted, even after a wait. */
     private String whyNotReady() {
-        if (name.startsWith(LeaderElection.TABLE_PREFIX)) {
-            // Candidates wait in any case, and an election that is opened late must not make all nodes unready.
-            return "";
-        }
-        if (watch.standing() != RingWatch.Standing.IN_FORCE) {
-            return watch.delayOfLease().orElse("the lock table is not in force yet");
-        }
-        return view.state().isStarting() ? Locks.STARTING : "";
+        return isOpening || watch.standing() == RingWatch.Standing.IN_FORCE
+                ? ""
+                : watch.delayOfLease().orElse("the lock table is not in force yet");
     }
 
     private void onAnswered(final Answered answered) {

@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.calls.Grant;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
@@ -189,6 +190,20 @@ public final class Locks implements AutoCloseable {
      * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
      */
     public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
+        return acquire(key, mode, patience, false);
+    }
+
+    /**
+     * Like {@link #acquire}, but answers when a positive timeout is over, even if the table is starting or the cluster
+     * is slow. Pekko expects that of a lease.
+     */
+    @InternalApi
+    public CompletionStage<Attempt> acquireWithin(final String key, final Mode mode, final Duration timeout) {
+        return acquire(key, mode, Objects.requireNonNull(timeout, "timeout"), true);
+    }
+
+    private CompletionStage<Attempt> acquire(
+            final String key, final Mode mode, final Duration patience, final boolean isDeadline) {
         LockTable.check(key, patience);
         Objects.requireNonNull(mode, "mode");
         final Grant<Attempt> grant = new Grant<>(dropped -> {
@@ -196,14 +211,14 @@ public final class Locks implements AutoCloseable {
                 held.close();
             }
         });
-        return calls.call(grant, 0, Locks::unanswered, call -> send(call, key, mode, patience));
+        return calls.call(grant, 0, Locks::unanswered, call -> send(call, key, mode, patience, isDeadline));
     }
 
     /** The same for a thread that goes on to wait for the answer. The table itself completes the future. */
     CompletableFuture<Attempt> acquireBlocking(final String key, final Mode mode, final Duration patience) {
         LockTable.check(key, patience);
         Objects.requireNonNull(mode, "mode");
-        return calls.callBlockingWithoutLimit(Locks::unanswered, call -> send(call, key, mode, patience));
+        return calls.callBlockingWithoutLimit(Locks::unanswered, call -> send(call, key, mode, patience, false));
     }
 
     private static Attempt unanswered(final PendingCalls.Cause cause, final String explanation) {
@@ -211,10 +226,14 @@ public final class Locks implements AutoCloseable {
     }
 
     private void send(
-            final PendingCalls.Call<Attempt> call, final String key, final Mode mode, final Duration patience) {
+            final PendingCalls.Call<Attempt> call,
+            final String key,
+            final Mode mode,
+            final Duration patience,
+            final boolean isDeadline) {
         final Caller caller = new Caller(table, key, calls, call);
         call.reply().onAbandoned(caller::release);
-        table.tell(new LockTable.Call(caller, mode, patience));
+        table.tell(new LockTable.Call(caller, mode, patience, isDeadline));
     }
 
     /** Whether the request was refused because no lock will ever be granted here again. */

@@ -16,6 +16,8 @@ import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -163,6 +165,27 @@ final class RingWatch<M> {
                         || (isPrimary && role != Role.SUSPENDED));
     }
 
+    /**
+     * Whether the locks are starting, and wait for a lease for no longer than the node's takeover delay. After a start
+     * with shorter timeouts, an absent node may have a lease for minutes.
+     */
+    boolean isInForceSoon() {
+        return isStarting() && lease().untilStart().compareTo(delayOfNode()) <= 0;
+    }
+
+    /** Whether the votes of the current ring have been counted, and do not suffice for locks. */
+    boolean lacksQuorum() {
+        return verdict != null && verdict.verdict().state() != QuorumVerdict.State.PENDING && !isPrimary;
+    }
+
+    /** How long a table that is starting on this ring may still have to wait for earlier holders, at most. */
+    Duration longestStart() {
+        final long promisedNs = Math.max(
+                takeoverNs - lease().nowNs(),
+                takeover().map(LeaseTerm.Takeover::delayNs).orElse(0L));
+        return lease().untilStart().plus(Collections.max(List.of(delay(), Duration.ofNanos(promisedNs))));
+    }
+
     /** Why the lease of the current ring has not begun; empty if it has. */
     Optional<String> delayOfLease() {
         return Optional.of(isSameRing() ? lease().untilStart() : Duration.ZERO)
@@ -287,7 +310,11 @@ final class RingWatch<M> {
     // Views and verdicts come from a node that has started, so its futures are complete.
 
     private Duration delay() {
-        return givenDelay == null ? node.takeoverDelay().toCompletableFuture().getNow(null) : givenDelay;
+        return givenDelay == null ? delayOfNode() : givenDelay;
+    }
+
+    private Duration delayOfNode() {
+        return node.takeoverDelay().toCompletableFuture().getNow(null);
     }
 
     /**

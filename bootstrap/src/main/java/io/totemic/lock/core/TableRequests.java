@@ -23,6 +23,9 @@ import java.util.TreeSet;
  * grant is suspended as soon as the table may be out of date. An owner whose patience ends is notified at once, because
  * it has not been notified of a grant: whatever the replicas have for it is released afterwards.
  *
+ * <p>A table that is starting refuses nobody for that reason. A request that is not patient is held back until the
+ * start is over, and is then answered like any other.
+ *
  * <p>Not thread-safe; called only by the actor of the table.
  */
 public final class TableRequests {
@@ -70,10 +73,14 @@ public final class TableRequests {
     private Place now = Place.NONE;
     private boolean isInForce;
     private boolean isAgreeing;
+    private boolean isOpening;
     private boolean isSettling;
     private boolean isLeaving;
     private boolean canDowngrade;
     private long numbers;
+
+    /** The number of the last request that was made before the end of a start. */
+    private long lastDelayed;
 
     /**
      * Adds a request.
@@ -126,16 +133,42 @@ public final class TableRequests {
     }
 
     /**
-     * The owner waits no longer for other holders. If the replicas have not answered its request yet, it still waits
-     * for that, as one does that is not patient.
+     * The owner waits no longer for other holders. If the table is starting, or the replicas have not answered the
+     * request yet, the owner still waits for that, as one does that is not patient.
      */
     public void onTimeout(final long number, final Effects<TableEffect> out) {
         final Request request = requests.get(number);
-        if (request != null && !request.hasArrived && (isInForce || isAgreeing)) {
+        if (request != null && (isStarting() || isAnswerExpected(request))) {
             request.isPatient = false;
         } else {
             onPatienceOver(number, out);
         }
+    }
+
+    /**
+     * The usual time for an answer is over. That ends the request, unless the start of the table has delayed it.
+     *
+     * @return whether the owner still waits, and so needs a later {@link #onPatienceOver}
+     */
+    public boolean onAnswerDue(final long number, final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        final boolean isDelayed = request != null
+                && request.stage == Stage.WAITING
+                && (isStarting() || (number <= lastDelayed && isAnswerExpected(request)));
+        if (isDelayed) {
+            request.isPatient = false;
+        } else {
+            onPatienceOver(number, out);
+        }
+        return isDelayed;
+    }
+
+    private boolean isAnswerExpected(final Request request) {
+        return !request.hasArrived && (isInForce || isAgreeing);
+    }
+
+    private boolean isStarting() {
+        return isOpening || ((isInForce || isAgreeing) && state.isStarting());
     }
 
     /** The owner does not wait any longer. Without effect if it has been notified of a grant. */
@@ -176,6 +209,9 @@ public final class TableRequests {
      */
     public void onState(
             final TableState newState, final Place newNow, final GroupMember newSelf, final Effects<TableEffect> out) {
+        if (isStarting()) {
+            lastDelayed = numbers;
+        }
         state = newState;
         now = newNow;
         self = newSelf;
@@ -185,6 +221,7 @@ public final class TableRequests {
         final List<LastChanges.Touched> changed = isInForce ? state.changedSince(compared) : null;
         isInForce = true;
         isAgreeing = false;
+        isOpening = false;
         if (changed == null) {
             compareAll(out);
         } else {
@@ -199,10 +236,17 @@ public final class TableRequests {
         isAgreeing = true;
     }
 
+    /** The node has quorum, and the table is about to come into force for the first time. */
+    public void onOpening() {
+        onAgreeing();
+        isOpening = true;
+    }
+
     /** What is known of the table may be out of date from now on. */
     public void onSuspended(final Effects<TableEffect> out) {
         isInForce = false;
         isAgreeing = false;
+        isOpening = false;
         suspend(out);
     }
 
@@ -258,15 +302,11 @@ public final class TableRequests {
         if (outcome == null) {
             out.add(new TableEffect.CompareLater());
         } else if (request.stage == Stage.WAITING) {
-            if (outcome != Outcome.QUEUED && outcome != Outcome.GONE) {
-                end(
-                        number,
-                        switch (outcome) {
-                            case FULL -> Notice.FULL;
-                            case STARTING -> Notice.STARTING;
-                            default -> busyOrTakeover(request);
-                        },
-                        out);
+            if (outcome == Outcome.STARTING || (outcome == Outcome.BUSY && state.isStarting())) {
+                // The table began anew while the request was on its way.
+                out.add(new TableEffect.CompareLater());
+            } else if (outcome == Outcome.FULL || outcome == Outcome.BUSY) {
+                end(number, outcome == Outcome.FULL ? Notice.FULL : busyOrTakeover(request), out);
                 compareIfInForce(number, out);
             } else if (request.isInterrupted) {
                 // The request may have been removed again, and that state may have overtaken this answer.
@@ -354,13 +394,15 @@ public final class TableRequests {
             final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
         final Owner owner = new Owner(self, number);
         if (!queue.line().contains(owner)) {
-            ask(request, new TableEffect.AskAcquire(number, request.key, request.isShared, request.isPatient), out);
+            if (request.isPatient || !state.isStarting()) {
+                ask(request, new TableEffect.AskAcquire(number, request.key, request.isShared, request.isPatient), out);
+            }
             return;
         }
         request.hasArrived = true;
         if (queue.line().isHeldBy(owner) && state.isUncontested(queue, request.isShared)) {
             hold(number, request, queue, out);
-        } else if (!request.isPatient) {
+        } else if (!request.isPatient && !state.isStarting()) {
             end(number, busyOrTakeover(request), out);
             compare(number, out);
         }

@@ -37,6 +37,7 @@ final class ReadinessTest {
         final Services<Totemic> all = new Services<>(cluster, SOON, totemic -> totemic);
         final List<Consumer<Totemic>> openings = List.of(
                 totemic -> ReplicatedMap.open(totemic, "texts", TEXTS),
+                totemic -> Locks.open(totemic, "orders"),
                 totemic -> LeaderElection.open(totemic, "billing"));
         for (final Consumer<Totemic> open : openings) {
             IntStream.rangeClosed(1, 3).mapToObj(all::on).forEach(open);
@@ -45,13 +46,8 @@ final class ReadinessTest {
             assertThat(isReady(cluster, all.on(1))).isTrue();
         }
 
-        // A new lock table grants nothing before its takeover delay is over.
-        IntStream.rangeClosed(1, 3).mapToObj(all::on).forEach(totemic -> Locks.open(totemic, "orders"));
-        assertThat(all.on(1).replicas().areServing()).isFalse();
-        cluster.runFor(SOON.plus(cluster.await(all.on(1).takeoverDelay(), SOON)));
-        assertThat(isReady(cluster, all.on(1))).isTrue();
-
         cluster.partition(nodes(1), nodes(2, 3)).runFor(FAIL_OVER);
+
         assertThat(isReady(cluster, all.on(1))).isFalse();
         assertThat(all.on(1).replicas().status()).hasSize(3).noneMatch(Replicas.Status::isServing);
         assertThat(isReady(cluster, all.on(2))).isTrue();

@@ -99,7 +99,7 @@ public final class TotemicLease extends Lease {
         }
         if (acquiring == null || acquiring.isDone()) {
             final CompletableFuture<Boolean> result = new CompletableFuture<>();
-            final CompletionStage<Attempt> request = locks.acquire(settings.leaseName(), Mode.EXCLUSIVE, timeout);
+            final CompletionStage<Attempt> request = locks.acquireWithin(settings.leaseName(), Mode.EXCLUSIVE, timeout);
             acquiring = result;
             final CompletionStage<Boolean> answered = result;
             // If the caller gives up, or releases the lease meanwhile.

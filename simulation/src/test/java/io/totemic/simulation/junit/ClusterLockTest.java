@@ -13,6 +13,7 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +39,8 @@ final class ClusterLockTest {
                 .mapToObj(id -> Locks.open(cluster.node(id).totemic(), "new"))
                 .toList();
         final FencedLock lock = tables.get(0).reentrantLock("a");
-        assertThat(cluster.node(1).isReady()).isFalse();
-        assertThat(lock.tryLock()).isTrue();
+        assertThat(lock.tryLock(1, TimeUnit.MILLISECONDS)).isTrue();
+        assertThat(tables.get(1).reentrantLock("a").tryLock()).isFalse();
         lock.unlock();
     }
 

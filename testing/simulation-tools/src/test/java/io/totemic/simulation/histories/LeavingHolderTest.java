@@ -33,7 +33,7 @@ final class LeavingHolderTest {
         final PerNode<LockTable.Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
         cluster.start().awaitOneRing();
         locks = new Locks(tables.on(1));
-        final NotHeld early = (NotHeld) cluster.await(locks.acquire("a", EXCLUSIVE, SOON), A_WHILE);
+        final NotHeld early = (NotHeld) cluster.await(locks.acquireWithin("a", EXCLUSIVE, SOON), A_WHILE);
         assertThat(early.reason()).isEqualTo(LockTable.Reason.NOT_SERVING);
         assertThat(early.isTakeoverPending()).isTrue();
         held = (Held) cluster.await(locks.acquire("a", EXCLUSIVE, null), A_WHILE);

@@ -15,7 +15,6 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
-import io.totemic.lock.Locks.NotHeld;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -164,8 +163,11 @@ final class PrimaryRingTest {
             cluster.all().forEach(node -> cluster.totemic(node.value())
                     .reconfigure(config(options + ", totem.token = 5000")));
             cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
-            assertThat(((NotHeld) acquire(1)).isTakeoverPending()).isTrue();
-            cluster.runFor(Duration.ofSeconds(2));
+            final CompletionStage<Attempt> early = new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO);
+            cluster.runFor(Duration.ofMillis(200));
+            assertThat(early).isNotDone();
+            ((Held) cluster.await(early, Duration.ofMillis(1_800))).close();
+            cluster.runFor(Duration.ofMillis(200));
             expectPrimary(1);
         });
     }
