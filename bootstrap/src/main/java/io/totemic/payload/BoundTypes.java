@@ -8,12 +8,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.payload.FixedSettings.Format;
 import java.io.IOException;
 import java.io.NotSerializableException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.pekko.serialization.DisabledJavaSerializer;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.Serializer;
+import org.apache.pekko.serialization.Serializers;
 import org.apache.pekko.serialization.jackson.JacksonCborSerializer;
 import org.apache.pekko.serialization.jackson.JacksonSerializer;
 import scala.jdk.javaapi.CollectionConverters;
@@ -25,7 +28,9 @@ final class BoundTypes {
     /** For a class without a serializer, Pekko would search its bindings and throw at each message. */
     private final Map<Class<?>, Optional<Serializer>> serializers = new ConcurrentHashMap<>();
 
-    private final Map<Class<?>, JacksonForms> forms = new ConcurrentHashMap<>();
+    private final Map<Binding, JacksonForms> forms = new ConcurrentHashMap<>();
+
+    private record Binding(Class<?> type, int serializer) {}
 
     BoundTypes(final Serialization serialization) {
         this.serialization = serialization;
@@ -56,14 +61,16 @@ final class BoundTypes {
     JacksonForms formsOf(final Class<?> type, final JacksonSerializer serializer) {
         final Format format = serializer instanceof JacksonCborSerializer ? Format.CBOR : Format.JSON;
         final ObjectMapper configured = serializer.objectMapper();
-        return forms.computeIfAbsent(
-                type,
-                same -> new JacksonForms(
-                        configured.constructType(type),
-                        configured,
-                        configured,
-                        new Lazy<>(() -> forKeys(FixedSettings.mapper(format))),
-                        new Lazy<>(() -> forKeys(FixedSettings.imposedOn(configured)))));
+        return forms.computeIfAbsent(new Binding(type, serializer.identifier()), same -> {
+            final Supplier<ObjectMapper> fixed = new Lazy<>(() -> forKeys(FixedSettings.mapper(format)));
+            return new JacksonForms(
+                    configured.constructType(type),
+                    configured,
+                    configured,
+                    fixed,
+                    fixed,
+                    new Lazy<>(() -> forKeys(FixedSettings.imposedOn(configured))));
+        });
     }
 
     private static ObjectMapper forKeys(final ObjectMapper mapper) {
@@ -85,12 +92,37 @@ final class BoundTypes {
         return result.get();
     }
 
-    /** Like {@link #read}, but fails where Jackson would skip a property that the class does not have. */
-    Object readStrictly(final Envelope envelope, final Class<?> declared) throws IOException {
-        final Optional<Class<?>> type = readInAnyForm(envelope, declared).map(Object::getClass);
-        return type.isPresent() && serializerOf(type.get()) instanceof JacksonSerializer jackson
-                ? formsOf(type.get(), jackson).strict().read(envelope.content(), 0)
-                : read(envelope, declared);
+    /** Like {@link #read}, but fails unless what is read provably has all that the envelope has. */
+    Object readWhole(final Envelope envelope, final Class<?> declared) throws IOException {
+        final Object read = read(envelope, declared);
+        final Serializer writer = writerOf(envelope);
+        if (read != null && writer instanceof JacksonSerializer jackson && !isScalaObject(envelope)) {
+            // A migration may have made one class of several.
+            if (classNameOf(envelope).isEmpty()
+                    || classNameOf(envelope).equals(read.getClass().getName())) {
+                return formsOf(read.getClass(), jackson).readWhole(jackson.decompress(envelope.content()));
+            }
+        } else if (read != null
+                && writer != null
+                && envelope.manifest().equals(Serializers.manifestFor(writer, read))
+                && Arrays.equals(envelope.content(), writer.toBinary(read))) {
+            return read;
+        }
+        throw new IOException("its serializer does not keep all that the stored key has");
+    }
+
+    /** Null if this node has no such serializer. */
+    private Serializer writerOf(final Envelope envelope) {
+        return serialization.serializerByIdentity().getOrElse(envelope.serializer(), () -> null);
+    }
+
+    /** The manifest of a Jackson serializer, without the version of a migration. */
+    private static String classNameOf(final Envelope envelope) {
+        return envelope.manifest().split("#", 2)[0];
+    }
+
+    private static boolean isScalaObject(final Envelope envelope) {
+        return envelope.manifest().endsWith("$");
     }
 
     /**
@@ -98,14 +130,12 @@ final class BoundTypes {
      * other serializers, migrations, compressed content and Scala's objects.
      */
     private Optional<Object> readInAnyForm(final Envelope envelope, final Class<?> declared) {
-        final Serializer writer = serialization.serializerByIdentity().getOrElse(envelope.serializer(), () -> null);
-        if (!(writer instanceof JacksonSerializer jackson)
-                || envelope.manifest().endsWith("$")) {
+        if (!(writerOf(envelope) instanceof JacksonSerializer jackson) || isScalaObject(envelope)) {
             return Optional.empty();
         }
         try {
             final Class<?> named = Class.forName(
-                    envelope.manifest().split("#", 2)[0],
+                    classNameOf(envelope),
                     false,
                     serialization.system().dynamicAccess().classLoader());
             return declared.isAssignableFrom(named) && jackson.equals(serializerOf(named))

@@ -28,12 +28,16 @@ final class JacksonForms {
     /** Skips no property: it would make an empty object of anything that a deserializer of the application rejects. */
     private final Supplier<ObjectReader> tolerantWithoutApplication;
 
-    private final Supplier<JacksonForms> strict;
+    private final JavaType type;
+
+    /** With some settings, one of these writes what any earlier build has written for a key. */
+    private final List<Supplier<ObjectMapper>> reproducing;
 
     /**
      * @param configured reads and writes as the application is set up
      * @param plain also writes the properties that a class computes
      * @param fixed writes keys, and has nothing of the application
+     * @param fixedPlain like {@code fixed}, and also writes the properties that a class computes
      * @param withModules writes keys that need a module of the application
      */
     JacksonForms(
@@ -41,6 +45,7 @@ final class JacksonForms {
             final ObjectMapper configured,
             final ObjectMapper plain,
             final Supplier<ObjectMapper> fixed,
+            final Supplier<ObjectMapper> fixedPlain,
             final Supplier<ObjectMapper> withModules) {
         final ObjectMapper timed = OtherSettings.withMilliseconds(configured);
         exact = timed.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
@@ -57,17 +62,8 @@ final class JacksonForms {
                         .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                         .with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY));
         wrapped = new Lazy<>(() -> tolerant.get().with(DeserializationFeature.UNWRAP_ROOT_VALUE));
-        strict = new Lazy<>(() -> new JacksonForms(
-                type,
-                KnownProperties.requiredBy(configured, plain),
-                plain,
-                new Lazy<>(() -> KnownProperties.requiredBy(fixed.get(), fixed.get())),
-                withModules));
-    }
-
-    /** The same forms, which refuse bytes with a property that their class does not have. */
-    JacksonForms strict() {
-        return strict.get();
+        this.type = type;
+        reproducing = List.of(fixed, () -> configured, () -> plain, withModules, fixedPlain);
     }
 
     /** The writers of keys that no setting changes. The first one that loses nothing is used. */
@@ -82,6 +78,26 @@ final class JacksonForms {
         } catch (final JsonProcessingException | IllegalArgumentException otherForm) {
             return readOtherForm(Arrays.copyOfRange(bytes, offset, bytes.length));
         }
+    }
+
+    /**
+     * Reads a stored key in the first form that provably loses nothing of it.
+     *
+     * @throws IOException if there is no such form
+     */
+    Object readWhole(final byte[] bytes) throws IOException {
+        final Written stored = Written.parse(exact.getFactory(), bytes);
+        for (final Supplier<ObjectReader> reader : List.<Supplier<ObjectReader>>of(
+                () -> exact, keyReaders.get(0), keyReaders.get(1), wrapped, tolerant, tolerantWithoutApplication)) {
+            // A property that the class computes is skipped here, and compared afterwards.
+            final Object key =
+                    readOrNull(() -> reader.get().without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), bytes);
+            if (key != null
+                    && reproducing.stream().anyMatch(by -> Reproduction.succeeds(stored, key, by.get(), type))) {
+                return key;
+            }
+        }
+        throw new IOException("its class does not keep all that the stored key has");
     }
 
     /** Reads bytes that the application's mapper cannot read, or in which it would skip a property. */

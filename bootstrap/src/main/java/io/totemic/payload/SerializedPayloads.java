@@ -78,12 +78,13 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         configuredKeys = new Lazy<>(() -> Mappers.writerOf(mappers.keys(), type));
         earlierKeys = new Lazy<>(() -> NormalForms.sortingOnly(mappers.values()).writerFor(type));
         formerKeys = new Lazy<>(() -> mappers.plain().writerFor(type));
+        final Supplier<Mappers> fixed = new Lazy<>(() -> Mappers.of(FixedSettings.mapper(FixedSettings.Format.CBOR)));
         forms = new JacksonForms(
                 type,
                 mappers.values(),
                 mappers.plain(),
-                new Lazy<>(() -> Mappers.of(FixedSettings.mapper(FixedSettings.Format.CBOR))
-                        .keys()),
+                () -> fixed.get().keys(),
+                () -> fixed.get().plain(),
                 new Lazy<>(() -> Mappers.of(FixedSettings.imposedOn(configured)).keys()));
         actorPaths = ("pekko://" + system.name() + "/").getBytes(StandardCharsets.UTF_8);
     }
@@ -121,10 +122,11 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     /**
      * The canonical bytes of a stored key.
      *
-     * @throws UnreadableMessageException also if the key has a property that its class does not have
+     * @throws UnreadableMessageException also if its class loses a part of the key, such as a dropped field
      */
     public byte[] respell(final byte[] stored) {
-        return encodeKey(decode(stored, true));
+        final byte[] read = encodeKey(decode(stored));
+        return Arrays.equals(read, stored) ? read : encodeKey(decode(stored, true));
     }
 
     /** Empty for a class that only a serializer of its own can write. */
@@ -366,13 +368,17 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     @SuppressWarnings("unchecked") // Jackson reads the type; type arguments of a bound class are up to its serializer
-    private T decode(final byte[] payload, final boolean isStrict) {
+    private T decode(final byte[] payload, final boolean isWhole) {
         final ByteBuffer buffer = ByteBuffer.wrap(payload);
         try {
             final byte kind = buffer.get();
             return switch (kind) {
-                case CBOR -> (T) (isStrict ? forms.strict() : forms).read(payload, 1);
-                case SERIALIZED -> (T) open(Envelope.read(buffer), isStrict);
+                case CBOR ->
+                    (T)
+                            (isWhole
+                                    ? forms.readWhole(Arrays.copyOfRange(payload, 1, payload.length))
+                                    : forms.read(payload, 1));
+                case SERIALIZED -> (T) open(Envelope.read(buffer), isWhole);
                 default -> throw new UnreadableMessageException("it begins with " + kind + ", must be 1 or 2", null);
             };
         } catch (final IOException | BufferUnderflowException | IllegalArgumentException e) {
@@ -381,9 +387,9 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
     }
 
-    private Object open(final Envelope envelope, final boolean isStrict) throws IOException {
+    private Object open(final Envelope envelope, final boolean isWhole) throws IOException {
         final Object message =
-                isStrict ? bound.readStrictly(envelope, type.getRawClass()) : bound.read(envelope, type.getRawClass());
+                isWhole ? bound.readWhole(envelope, type.getRawClass()) : bound.read(envelope, type.getRawClass());
         if (!type.getRawClass().isInstance(message)) {
             throw new IOException("it is "
                     + (message == null ? "null" : "a " + message.getClass().getName()));
