@@ -53,24 +53,6 @@ final class NormalForms extends BeanSerializerModifier {
         this.mapper = mapper;
     }
 
-    @Override
-    public JsonSerializer<?> modifyCollectionSerializer(
-            final SerializationConfig config,
-            final CollectionType type,
-            final BeanDescription bean,
-            final JsonSerializer<?> usual) {
-        return type.isTypeOrSubTypeOf(Set.class) ? normalising(usual) : usual;
-    }
-
-    @Override
-    public JsonSerializer<?> modifyMapSerializer(
-            final SerializationConfig config,
-            final MapType type,
-            final BeanDescription bean,
-            final JsonSerializer<?> usual) {
-        return normalising(usual);
-    }
-
     /** With this modifier, and with what it cannot reach: the properties of {@code @JsonAnyGetter}, and trees. */
     static ObjectMapper addedTo(final ObjectMapper given) {
         final ObjectMapper mapper = given.copy().configure(JsonNodeFeature.WRITE_PROPERTIES_SORTED, true);
@@ -80,7 +62,9 @@ final class NormalForms extends BeanSerializerModifier {
 
             @Override
             public void setupModule(final SetupContext context) {
-                context.addKeySerializers(new SimpleSerializers(List.of(new DoubleKey(), new FloatKey())));
+                context.addKeySerializers(
+                        new SimpleSerializers(List.of(new NumberKey<>(Double.class), new NumberKey<>(Float.class))));
+                context.addBeanSerializerModifier(forms.new SetsAndMaps());
                 context.addBeanSerializerModifier(forms);
                 context.addBeanSerializerModifier(new StableOrder());
                 context.appendAnnotationIntrospector(forms.new AnyGetters());
@@ -95,7 +79,7 @@ final class NormalForms extends BeanSerializerModifier {
     static ObjectMapper sortingOnly(final ObjectMapper given) {
         final ObjectMapper mapper = given.copy();
         return mapper.registerModule(
-                new SimpleModule("totemic-keys").setSerializerModifier(new SetsAndMaps(new NormalForms(mapper))));
+                new SimpleModule("totemic-keys").setSerializerModifier(new NormalForms(mapper).new SetsAndMaps()));
     }
 
     @Override
@@ -135,20 +119,18 @@ final class NormalForms extends BeanSerializerModifier {
 
     private Object normal(final Object value) throws IOException {
         if (value instanceof Double number) {
-            return number.isNaN() ? Double.NaN : number;
+            return oneNaN(number.doubleValue());
         }
         if (value instanceof Float number) {
-            return number.isNaN() ? Float.NaN : number;
+            return oneNaN(number.floatValue());
         }
         if (value instanceof double[] numbers) {
-            return Arrays.stream(numbers)
-                    .map(each -> Double.isNaN(each) ? Double.NaN : each)
-                    .toArray();
+            return Arrays.stream(numbers).map(NormalForms::oneNaN).toArray();
         }
         if (value instanceof float[] numbers) {
             final float[] copy = new float[numbers.length];
             for (int i = 0; i < copy.length; i++) {
-                copy[i] = Float.isNaN(numbers[i]) ? Float.NaN : numbers[i];
+                copy[i] = oneNaN(numbers[i]);
             }
             return copy;
         }
@@ -156,6 +138,14 @@ final class NormalForms extends BeanSerializerModifier {
             return CollectionConverters.asScala(new LinkedHashSet<>(inOrder(CollectionConverters.asJava(set))));
         }
         return sorted(value);
+    }
+
+    private static double oneNaN(final double number) {
+        return Double.isNaN(number) ? Double.NaN : number;
+    }
+
+    private static float oneNaN(final float number) {
+        return Float.isNaN(number) ? Float.NaN : number;
     }
 
     private Object sorted(final Object container) throws IOException {
@@ -180,14 +170,8 @@ final class NormalForms extends BeanSerializerModifier {
                 .toList();
     }
 
-    private static final class SetsAndMaps extends BeanSerializerModifier {
+    private final class SetsAndMaps extends BeanSerializerModifier {
         private static final long serialVersionUID = 1L;
-
-        private final NormalForms forms;
-
-        private SetsAndMaps(final NormalForms forms) {
-            this.forms = forms;
-        }
 
         @Override
         public JsonSerializer<?> modifyCollectionSerializer(
@@ -195,7 +179,7 @@ final class NormalForms extends BeanSerializerModifier {
                 final CollectionType type,
                 final BeanDescription bean,
                 final JsonSerializer<?> usual) {
-            return forms.modifyCollectionSerializer(config, type, bean, usual);
+            return type.isTypeOrSubTypeOf(Set.class) ? normalising(usual) : usual;
         }
 
         @Override
@@ -204,36 +188,25 @@ final class NormalForms extends BeanSerializerModifier {
                 final MapType type,
                 final BeanDescription bean,
                 final JsonSerializer<?> usual) {
-            return forms.modifyMapSerializer(config, type, bean, usual);
+            return normalising(usual);
         }
     }
 
     /** {@code Double.toString} has other digits for some numbers since Java 19. */
-    private static final class DoubleKey extends StdSerializer<Double> {
+    private static final class NumberKey<N extends Number> extends StdSerializer<N> {
         private static final long serialVersionUID = 1L;
 
-        private DoubleKey() {
-            super(Double.class);
+        private NumberKey(final Class<N> type) {
+            super(type);
         }
 
         @Override
-        public void serialize(final Double key, final JsonGenerator out, final SerializerProvider provider)
+        public void serialize(final N key, final JsonGenerator out, final SerializerProvider provider)
                 throws IOException {
-            out.writeFieldName(NumberOutput.toString(key, true));
-        }
-    }
-
-    private static final class FloatKey extends StdSerializer<Float> {
-        private static final long serialVersionUID = 1L;
-
-        private FloatKey() {
-            super(Float.class);
-        }
-
-        @Override
-        public void serialize(final Float key, final JsonGenerator out, final SerializerProvider provider)
-                throws IOException {
-            out.writeFieldName(NumberOutput.toString(key, true));
+            out.writeFieldName(
+                    key instanceof Float
+                            ? NumberOutput.toString(key.floatValue(), true)
+                            : NumberOutput.toString(key.doubleValue(), true));
         }
     }
 

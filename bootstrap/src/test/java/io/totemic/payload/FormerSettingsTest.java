@@ -4,8 +4,6 @@
  */
 package io.totemic.payload;
 
-import java.util.Set;
-import java.util.HashSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -21,8 +19,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -108,7 +108,7 @@ final class FormerSettingsTest {
             final T key = kind.key(seed);
             final byte[] canonical = codec.encodeKey(key);
             final Set<ByteBuffer> seen = new HashSet<>(Set.of(ByteBuffer.wrap(canonical)));
-for (final Former former : formers) {
+            for (final Former former : formers) {
                 for (final ObjectMapper unbound : former.unbound) {
                     final byte[] stored;
                     try {
