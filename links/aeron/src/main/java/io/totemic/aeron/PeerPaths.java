@@ -305,7 +305,7 @@ final class PeerPaths {
 
     private void tell(final int node, final Peer peer) {
         final int bytes = peer.search.usableBytes();
-        if (!peer.search.isSettled() || bytes == peer.reportedBytes) {
+        if (!peer.search.isCertain() || bytes == peer.reportedBytes) {
             return;
         }
         if (bytes < limitBytes) {

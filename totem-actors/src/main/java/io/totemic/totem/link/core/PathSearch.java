@@ -34,6 +34,7 @@ public final class PathSearch {
     private static final int[] USUAL_BYTES = {224, 544, SAFE_BYTES, 1344, 1376, 1472, 8960};
 
     private static final int PROBES_AT_ONCE = 4;
+    private static final int CHECKS_AFTER_LOSS = 20;
     private static final int[] NONE = {};
 
     private final int limitBytes;
@@ -41,6 +42,8 @@ public final class PathSearch {
     private int tooLongBytes;
     private int[] asked = NONE;
     private int tries;
+    private int answers;
+    private int checksUntilCertain;
     private boolean isChecking;
     private boolean isAnswered;
     private long nextNs;
@@ -66,6 +69,14 @@ public final class PathSearch {
     /** Whether the longest datagram is known, to within {@link #STEP_BYTES}. */
     public boolean isSettled() {
         return isChecking;
+    }
+
+    /**
+     * Whether the path is known to carry no longer datagrams. On a path that has just lost probes of any length, the
+     * longer ones may have been lost by chance.
+     */
+    public boolean isCertain() {
+        return isChecking && (checksUntilCertain == 0 || provenBytes == limitBytes);
     }
 
     /** Whether any probe has got through since the search began. If not, the path cannot carry data. */
@@ -120,7 +131,11 @@ public final class PathSearch {
             return;
         }
         isAnswered |= bytes == provenBytes;
+        answers++;
         if (bytes > provenBytes) {
+            if (tries > 1) {
+                checksUntilCertain = CHECKS_AFTER_LOSS;
+            }
             provenBytes = bytes;
             tooLongBytes = Math.max(tooLongBytes, bytes + STEP_BYTES);
             if (!isChecking && bytes == asked[asked.length - 1]) {
@@ -145,11 +160,13 @@ public final class PathSearch {
         asked = Arrays.copyOf(asked, asked.length + 1);
         asked[asked.length - 1] = limitBytes;
         tries = 0;
+        answers = 0;
         nextNs = nowNs;
     }
 
     private void check(final long nowNs) {
         if (isAnswered) {
+            checksUntilCertain = tries > 1 ? CHECKS_AFTER_LOSS : Math.max(0, checksUntilCertain - 1);
             isAnswered = false;
             tries = 0;
             awaitNextCheck(nowNs);
@@ -181,7 +198,11 @@ public final class PathSearch {
                 break;
             }
         }
+        if (answers < Arrays.stream(asked).filter(bytes -> bytes <= provenBytes).count()) {
+            checksUntilCertain = CHECKS_AFTER_LOSS;
+        }
         tries = 0;
+        answers = 0;
         final int between = (tooLongBytes - provenBytes) / STEP_BYTES - 1;
         if (between <= 0) {
             isChecking = true;

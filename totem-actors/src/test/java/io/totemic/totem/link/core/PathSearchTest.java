@@ -100,6 +100,34 @@ final class PathSearchTest {
         assertThat(path.search.usableBytes()).isEqualTo(1472);
     }
 
+    @Test
+    void shouldBeCertainAtOnceOfANarrowPathThatLosesNothingElse() {
+        final Path path = new Path(1472, 1472);
+        path.pass(TimeUnit.SECONDS.toNanos(5));
+        path.carriedBytes = 1300;
+        path.pass(TimeUnit.SECONDS.toNanos(5));
+
+        assertThat(path.search.usableBytes()).isEqualTo(1280);
+        assertThat(path.search.isCertain()).isTrue();
+    }
+
+    @Test
+    void shouldNotTakeRandomLossForANarrowPath() {
+        final Path path = new Path(1472, 1472);
+        path.pass(TimeUnit.SECONDS.toNanos(5));
+        path.lostPercent = 50;
+        int secondsNarrow = 0;
+        for (int second = 0; second < 1800; second++) {
+            path.pass(TimeUnit.SECONDS.toNanos(1));
+            if (path.search.isSettled() && path.search.usableBytes() < 1472) {
+                secondsNarrow++;
+                assertThat(path.search.isCertain()).isFalse();
+            }
+        }
+
+        assertThat(secondsNarrow).isPositive();
+    }
+
     /** A peer that does not know these probes. */
     @Test
     void shouldSendWhatIsSafeToAPeerThatNeverAnswers() {
