@@ -19,8 +19,10 @@ import java.util.function.Function;
  *
  * @param own the suspects of this node
  * @param reports those of other members that are in touch with this node
+ * @param unsteady the nodes of which this node has missed some answers within the last term
  */
-record Accusations(NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<NodeId, Pulse.Suspects> reports) {
+record Accusations(
+        NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<NodeId, Pulse.Suspects> reports, NodeSet unsteady) {
 
     /** Whom to exclude now. Those that remain are a majority. */
     Optional<SilenceEffect.Exclude> verdict(final PrimaryRule rule, final boolean mayBan) {
@@ -29,7 +31,8 @@ record Accusations(NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<N
             return Optional.of(new SilenceEffect.Exclude(silent, SilenceEffect.Cause.SILENT));
         }
         final NodeSet end = endOfAllBrokenLinks();
-        if (brokenLinks(Pulse.Suspects::silent).stream().anyMatch(end::isSubsetOf) && canSpare(end, rule)) {
+        if (brokenLinks(Pulse.Suspects::silent).stream().anyMatch(link -> isToBlame(end, link))
+                && canSpare(end, rule)) {
             return Optional.of(new SilenceEffect.Exclude(end, SilenceEffect.Cause.BROKEN_LINK));
         }
         // If several stall, or one is out already, the cause is probably common to all.
@@ -49,6 +52,12 @@ record Accusations(NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<N
 
     NodeSet byAnybody(final Function<Pulse.Suspects, NodeSet> list) {
         return reports.values().stream().map(list).reduce(list.apply(own), NodeSet::plus);
+    }
+
+    /** A node that loses most of its frames can look like one broken link, and the steady end must not pay for that. */
+    private boolean isToBlame(final NodeSet end, final NodeSet link) {
+        return end.isSubsetOf(link)
+                && (end.isSubsetOf(unsteady) || link.and(unsteady).isEmpty());
     }
 
     private boolean canSpare(final NodeSet nodes, final PrimaryRule rule) {

@@ -31,6 +31,7 @@ final class Suspicions {
         private final long life;
         private final Stalls stalls = new Stalls();
         private long answeredNs;
+        private long unsteadyNs = LeaseTerm.PAST_NS;
         private long heardNs;
         private Pulse report;
         private long reportedNs;
@@ -116,6 +117,9 @@ final class Suspicions {
         }
         peer.heardNs = nowNs;
         if (isAnswer) {
+            if (isMissingAnswers(peer, nowNs)) {
+                peer.unsteadyNs = nowNs;
+            }
             peer.answeredNs = nowNs;
         }
         if (peer.report == null || pulse.stampNs() >= peer.report.stampNs()) {
@@ -143,7 +147,8 @@ final class Suspicions {
                 reports.put(node, peer.report.suspects());
             }
         });
-        return new Accusations(self, members, suspects(nowNs), reports);
+        final NodeSet unsteady = where(peer -> isMissingAnswers(peer, nowNs) || peer.unsteadyNs > nowNs - termNs);
+        return new Accusations(self, members, suspects(nowNs), reports, unsteady);
     }
 
     /** When the next node becomes silent unless it answers. */
@@ -180,6 +185,10 @@ final class Suspicions {
 
     boolean isReadmitting(final long nowNs) {
         return nowNs < readmittingUntilNs;
+    }
+
+    private boolean isMissingAnswers(final Peer peer, final long nowNs) {
+        return nowNs - peer.answeredNs > 2 * termNs / PULSES_IN_TERM;
     }
 
     private boolean isLate(final long sinceNs, final long nowNs) {

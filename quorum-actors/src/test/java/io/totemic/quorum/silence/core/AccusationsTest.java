@@ -10,6 +10,7 @@ import static io.totemic.quorum.Tables.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Pulse;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,25 @@ class AccusationsTest {
             final String given,
             final String verdict,
             final String unpromised) {
+        final Accusations accusations = accusations(members, given, NodeSet.EMPTY);
+
+        assertThat(accusations
+                        .verdict(rule(nodes(members)), true)
+                        .map(each -> each.cause() + " " + digits(each.nodes()))
+                        .orElse("none"))
+                .isEqualTo(verdict);
+        assertThat(digits(accusations.aboutToBeExcluded(true))).isEqualTo(unpromised);
+    }
+
+    @ParameterizedTest(name = "unsteady: {0}")
+    @CsvSource({"2, false", "3, true", "23, true"})
+    void shouldNotBlameTheSteadyEndOfALinkToAnUnsteadyNode(final String unsteady, final boolean isExcluded) {
+        final Accusations accusations = accusations("123", "1:-:-:- 2:3:3:- 3:2:2:-", nodes(unsteady));
+
+        assertThat(accusations.verdict(rule(nodes("123")), true).isPresent()).isEqualTo(isExcluded);
+    }
+
+    private static Accusations accusations(final String members, final String given, final NodeSet unsteady) {
         final TreeMap<NodeId, Pulse.Suspects> reports = new TreeMap<>();
         for (final String report : given.split(" ")) {
             final String[] parts = report.split(":");
@@ -48,13 +68,6 @@ class AccusationsTest {
         }
         final Pulse.Suspects own = reports.remove(NodeId.of(1));
 
-        final Accusations accusations = new Accusations(NodeId.of(1), nodes(members), own, reports);
-
-        assertThat(accusations
-                        .verdict(rule(nodes(members)), true)
-                        .map(each -> each.cause() + " " + digits(each.nodes()))
-                        .orElse("none"))
-                .isEqualTo(verdict);
-        assertThat(digits(accusations.aboutToBeExcluded(true))).isEqualTo(unpromised);
+        return new Accusations(NodeId.of(1), nodes(members), own, reports, unsteady);
     }
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a few seeds of the liveness check; {@code ./totemic explore} runs many. */
+@Tag("virtual")
 class SickHistoryTest {
 
     @Test
@@ -74,6 +75,13 @@ class SickHistoryTest {
     @Test
     void shouldServeBetweenTwoBansWithLongTimers() {
         assertThat(violationsOf(792090270831L, 1)).isEmpty();
+    }
+
+    /** A node that lost most frames looked like a broken link, and the healthy end of that link was excluded. */
+    @Test
+    void shouldNotTakeHeavyLossForABrokenLink() {
+        assertThat(violationsOf(168792376154L, 1)).isEmpty();
+        assertThat(violationsOf(805497497106L, 1)).isEmpty();
     }
 
     @Test
