@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Some seeds of each fault profile, so that none can break unnoticed. */
 @Tag("full")
+@Tag("virtual")
 final class EveryProfileTest {
     private static final int SEEDS = 3;
     private static final int NODES = 4;

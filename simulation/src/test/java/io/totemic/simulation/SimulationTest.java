@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.schedule.FaultProfile;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeds that every build runs. */
+@Tag("virtual")
 final class SimulationTest {
 
     private static final SimulationOptions CALM = new SimulationOptions(3, 5_000_000_000L, FaultProfile.CALM);
@@ -29,8 +31,18 @@ final class SimulationTest {
 
     @Test
     void shouldHoldAllPropertiesUnderFaults() {
+        assertAllProperties(1, 40);
+    }
+
+    @Test
+    @Tag("full")
+    void shouldHoldAllPropertiesInMoreSeeds() {
+        assertAllProperties(41, 300);
+    }
+
+    private static void assertAllProperties(final long firstSeed, final long lastSeed) {
         try (Simulation simulation = new Simulation()) {
-            for (long seed = 1; seed <= 300; seed++) {
+            for (long seed = firstSeed; seed <= lastSeed; seed++) {
                 final SimulationResult result = simulation.run(seed, SimulationOptions.DEFAULT);
                 assertThat(result.violations()).as("seed %d", seed).isEmpty();
                 assertThat(result.rings()).as("seed %d", seed).isPositive();
@@ -39,6 +51,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("full")
     void shouldHoldAllPropertiesForOtherNumbersOfNodes() {
         try (Simulation simulation = new Simulation()) {
             for (final int nodes : new int[] {1, 2, 3, 7}) {

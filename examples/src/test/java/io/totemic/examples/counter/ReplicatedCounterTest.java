@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("full")
+@Tag("virtual")
 final class ReplicatedCounterTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);

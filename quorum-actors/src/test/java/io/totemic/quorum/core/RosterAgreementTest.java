@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes of the roster while nodes crash and the network splits: never two quorate rings. */
 @Tag("full")
+@Tag("virtual")
 class RosterAgreementTest {
 
     private static final int HISTORIES = Integer.getInteger("totemic.histories", 1_500);

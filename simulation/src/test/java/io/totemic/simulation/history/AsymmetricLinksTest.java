@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * together again and again. Here a node that does not fit into the ring is quarantined. Rings settle ({@code
  * Settling}), and become one again when the cut ends ({@code Liveness}).
  */
+@Tag("virtual")
 final class AsymmetricLinksTest {
 
     private static final Duration CUT = Duration.ofSeconds(4);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * A ring of 64 nodes forms from a cold start, loses 20 nodes at once, splits into four parts, and becomes one again.
  */
 @Tag("full")
+@Tag("virtual")
 final class LargeRingTest {
 
     private static final int NODES = 64;

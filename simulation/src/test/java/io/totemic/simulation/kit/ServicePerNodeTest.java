@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("virtual")
 final class ServicePerNodeTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

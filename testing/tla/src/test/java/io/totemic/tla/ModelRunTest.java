@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The list of runs, and TLC's results for the shortest of them. */
 @Tag("full")
+@Tag("virtual")
 class ModelRunTest {
 
     private static final Path MODELS = Path.of("../..", "docs", "tla");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** One seed gives one trace in any process. Within one process, a dependence on identity hash codes goes unnoticed. */
 @Tag("full")
+@Tag("virtual")
 final class SameTraceTest {
     @Test
     void shouldNotDependOnIdentityHashCodes() throws IOException {

@@ -23,6 +23,7 @@ import java.util.function.IntFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("virtual")
 final class LeasedReadsTest {
 
     private static final MapSettings<String, Long> ORDERED = MapSettings.of(String.class, Long.class);

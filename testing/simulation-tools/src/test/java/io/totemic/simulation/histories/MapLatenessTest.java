@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 
 /** How late entries with a TTL end on slow links, while all nodes keep writing others. */
 @Tag("full")
+@Tag("virtual")
 final class MapLatenessTest {
     private static final Duration TTL = Duration.ofSeconds(100);
     private static final Duration STEP = Duration.ofMillis(70);

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Settings that are drawn from the seed. */
+@Tag("virtual")
 final class VariationTest {
     @Test
     void shouldDrawEverySetting() {

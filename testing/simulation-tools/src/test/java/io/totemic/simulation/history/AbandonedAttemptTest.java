@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * are those of the mutants that forget this.
  */
 @Tag("full")
+@Tag("virtual")
 final class AbandonedAttemptTest {
 
     private static final int SEEDS = 300;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The mutants match the sources. Two of them are run here, the others by {@code totemic mutants}. */
+@Tag("virtual")
 final class MutantsTest {
 
     /** Surefire runs in the folder of the module. */
