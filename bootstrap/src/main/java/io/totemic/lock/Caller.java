@@ -99,6 +99,11 @@ final class Caller {
         return tenure == null ? 0 : grants.get();
     }
 
+    /** What the grant was last confirmed under; null while there is none. */
+    Tenure tenure() {
+        return tenure;
+    }
+
     boolean isLost() {
         return isLost;
     }

@@ -12,7 +12,6 @@ import io.totemic.lock.Locks.Held;
 import io.totemic.lock.Locks.NotHeld;
 import io.totemic.replicated.Place;
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
@@ -75,24 +74,17 @@ public final class FencedLock implements Lock {
     }
 
     private final Locks locks;
-    private final ThreadLocal<Map<String, Hold>> holds;
     private final String key;
     private final Mode mode;
     private final boolean isReentryTimed;
 
-    FencedLock(final Locks locks, final ThreadLocal<Map<String, Hold>> holds, final String key, final Mode mode) {
-        this(locks, holds, key, mode, true);
+    FencedLock(final Locks locks, final String key, final Mode mode) {
+        this(locks, key, mode, true);
     }
 
-    private FencedLock(
-            final Locks locks,
-            final ThreadLocal<Map<String, Hold>> holds,
-            final String key,
-            final Mode mode,
-            final boolean isReentryTimed) {
+    private FencedLock(final Locks locks, final String key, final Mode mode, final boolean isReentryTimed) {
         this.isReentryTimed = isReentryTimed;
         this.locks = locks;
-        this.holds = holds;
         this.key = key;
         this.mode = mode;
     }
@@ -103,7 +95,7 @@ public final class FencedLock implements Lock {
      */
     @InternalApi
     public FencedLock withUntimedReentry() {
-        return new FencedLock(locks, holds, key, mode, false);
+        return new FencedLock(locks, key, mode, false);
     }
 
     @Override
@@ -133,13 +125,13 @@ public final class FencedLock implements Lock {
 
     /** Without a timeout, this returns true or throws. */
     private <X extends Exception> boolean enter(final Waiting<X> waiting, final Duration timeout) throws X {
-        final Hold hold = holds.get().get(key);
+        final Hold hold = locks.holdsOfThread().get(key);
         if (hold != null && !hold.isGivenUp()) {
             return enterAgain(hold, waiting, timeout);
         }
         final Attempt attempt = waiting.request(timeout);
         if (attempt instanceof Held held) {
-            holds.get().put(key, new Hold(held, mode));
+            locks.holdsOfThread().put(key, new Hold(held, mode, hold));
         } else if (attempt instanceof NotHeld refused && (timeout == null || locks.isFinal(refused))) {
             throw refusal(refused.explanation());
         }
@@ -182,8 +174,8 @@ public final class FencedLock implements Lock {
         final Hold hold = own();
         final boolean wasHeld = hold.isConfirmed();
         hold.leave(mode);
+        locks.holdsOfThread().compute(key, (same, innermost) -> innermost.remaining());
         if (hold.isLeft()) {
-            holds.get().remove(key);
             hold.release();
         } else if (mode == Mode.EXCLUSIVE && hold.count(mode) == 0 && !hold.isGivenUp()) {
             hold.downgrade();
@@ -211,11 +203,13 @@ public final class FencedLock implements Lock {
      * Whether this thread holds the lock at this moment. While the ring changes, waits until that is known.
      *
      * <p>False after a loss is final. The thread then need not unlock: the lock is released, and the next {@link #lock}
-     * requests it anew, with a count of one. So {@code if (lock.isHeldByCurrentThread()) lock.unlock()} is safe.
+     * requests it anew, with a count of one. So {@code if (lock.isHeldByCurrentThread()) lock.unlock()} is safe. When
+     * the thread has left the new grant, it has the lost one again, with its count. So an outer section is still told
+     * that it has lost the lock, and never that it has not entered it.
      */
     public boolean isHeldByCurrentThread() {
-        final Hold hold = holds.get().get(key);
-        if (hold == null || hold.count(mode) == 0) {
+        final Hold hold = entered();
+        if (hold == null) {
             return false;
         }
         final boolean isHeld = hold.isConfirmed();
@@ -226,9 +220,9 @@ public final class FencedLock implements Lock {
         return isHeld;
     }
 
-    /** How often this thread has entered the lock and not left it, even if the lock is lost. Never waits. */
+    /** How often this thread has entered its innermost grant and not left it, even if that is lost. Never waits. */
     public int getHoldCount() {
-        final Hold hold = holds.get().get(key);
+        final Hold hold = entered();
         return hold == null ? 0 : hold.count(mode);
     }
 
@@ -239,9 +233,15 @@ public final class FencedLock implements Lock {
     }
 
     private Hold own() {
-        if (getHoldCount() == 0) {
+        final Hold hold = entered();
+        if (hold == null) {
             throw new IllegalMonitorStateException("this thread does not hold lock " + key);
         }
-        return holds.get().get(key);
+        return hold;
+    }
+
+    private Hold entered() {
+        final Hold innermost = locks.holdsOfThread().get(key);
+        return innermost == null ? null : innermost.of(mode);
     }
 }

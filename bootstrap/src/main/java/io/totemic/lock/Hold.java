@@ -30,9 +30,34 @@ final class Hold {
     private final Locks.Held held;
     private final Map<Mode, Integer> entries = new EnumMap<>(Mode.class);
 
-    Hold(final Locks.Held held, final Mode mode) {
+    /** An earlier grant that was given up, and that the thread has not left; null if there is none. */
+    private Hold outer;
+
+    Hold(final Locks.Held held, final Mode mode, final Hold givenUpOrNull) {
         this.held = held;
         enter(mode);
+        outer = givenUpOrNull;
+        if (outer != null && outer.outer != null) {
+            // A thread that never leaves its lost locks must not collect them.
+            outer.outer.entries.forEach((side, count) -> outer.entries.merge(side, count, Math::addExact));
+            outer.outer = null;
+        }
+    }
+
+    /** The innermost grant under which the thread has entered this side; null if there is none. */
+    Hold of(final Mode mode) {
+        if (count(mode) > 0) {
+            return this;
+        }
+        return outer == null ? null : outer.of(mode);
+    }
+
+    /** The innermost grant that the thread has not left; null if there is none. */
+    Hold remaining() {
+        if (outer != null && outer.isLeft()) {
+            outer = null;
+        }
+        return isLeft() ? outer : this;
     }
 
     Locks.Held held() {

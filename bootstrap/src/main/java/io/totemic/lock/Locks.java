@@ -171,6 +171,15 @@ public final class Locks implements AutoCloseable {
             release();
         }
 
+        /**
+         * Shares an exclusive lock from now on, as {@link FencedLock#unlock} does, but without waiting. The simulator
+         * needs this, because it cannot block.
+         */
+        @InternalApi
+        public void downgrade() {
+            final var unused = caller.downgrade();
+        }
+
         Caller caller() {
             return caller;
         }
@@ -271,7 +280,12 @@ public final class Locks implements AutoCloseable {
     public FencedReadWriteLock readWriteLock(final String key) {
         LockTable.check(key, null);
         return new FencedReadWriteLock(
-                new FencedLock(this, holds, key, Mode.SHARED), new FencedLock(this, holds, key, Mode.EXCLUSIVE));
+                new FencedLock(this, key, Mode.SHARED), new FencedLock(this, key, Mode.EXCLUSIVE));
+    }
+
+    /** What the current thread has entered, by key. */
+    Map<String, Hold> holdsOfThread() {
+        return holds.get();
     }
 
     /** What this node knows of a lock. Sends nothing to other nodes. */

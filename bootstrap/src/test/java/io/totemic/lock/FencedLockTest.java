@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,87 @@ final class FencedLockTest {
                 .hasMessageContaining("closed");
         assertThatThrownBy(() -> lock.tryLock(1, TimeUnit.SECONDS)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(lock::unlock).isInstanceOf(LockLostException.class);
+    }
+
+    @Test
+    void shouldReturnToTheLostSectionAfterANestedOne() {
+        final FencedLock lock = node.lock("nested");
+        lock.lock();
+        lock.lock();
+        final Place outer = lock.token();
+        lose("nested");
+
+        for (int losses = 0; losses < 2; losses++) {
+            assertThat(lock.isHeldByCurrentThread()).isFalse();
+            lock.lock();
+            assertThat(lock.token()).isGreaterThan(outer);
+            assertThat(lock.getHoldCount()).isEqualTo(1);
+            lose("nested");
+        }
+        assertThat(lock.isHeldByCurrentThread()).isFalse();
+        lock.lock();
+        lock.unlock();
+
+        held(request("nested", Mode.EXCLUSIVE)).close();
+        for (int count = 4; count > 0; count--) {
+            assertThat(lock.getHoldCount()).isEqualTo(count);
+            assertThat(lock.isHeldByCurrentThread()).isFalse();
+            assertThatThrownBy(lock::token).isInstanceOf(LockLostException.class);
+            assertThatThrownBy(lock::unlock).isInstanceOf(LockLostException.class);
+        }
+        assertThatThrownBy(lock::unlock).isExactlyInstanceOf(IllegalMonitorStateException.class);
+    }
+
+    @Test
+    void shouldLeaveALostWriteLockInsideANewReadLock() {
+        final FencedReadWriteLock lock = node.locks().readWriteLock("crossed");
+        lock.writeLock().lock();
+        lose("crossed");
+        assertThat(lock.writeLock().isHeldByCurrentThread()).isFalse();
+
+        lock.readLock().lock();
+
+        assertThat(lock.writeLock().isHeldByCurrentThread()).isFalse();
+        assertThatThrownBy(lock.writeLock()::unlock).isInstanceOf(LockLostException.class);
+        assertThat(lock.readLock().isHeldByCurrentThread()).isTrue();
+        lock.readLock().unlock();
+        assertThat(lock.writeLock().getHoldCount()).isZero();
+        held(request("crossed", Mode.EXCLUSIVE)).close();
+    }
+
+    @Test
+    void shouldWaitForTheEndOfADoubtOnlyWithUntimedReentry() throws InterruptedException {
+        final FencedLock lock = node.lock("in doubt");
+        lock.lock();
+        final Caller caller = callerOf("in doubt");
+        final Caller.Tenure confirmed = caller.tenure();
+        // As while the ring changes: the lock is granted, but not confirmed.
+        caller.confirm(new Caller.Tenure(
+                confirmed.lease(),
+                confirmed.ring(),
+                new AtomicBoolean(false),
+                confirmed.absences(),
+                confirmed.absence()));
+
+        assertThat(lock.tryLock()).isFalse();
+        CompletableFuture.delayedExecutor(1_300, TimeUnit.MILLISECONDS).execute(() -> caller.confirm(confirmed));
+        assertThat(lock.withUntimedReentry().tryLock(1, TimeUnit.MILLISECONDS)).isTrue();
+
+        assertThat(lock.getHoldCount()).isEqualTo(2);
+        lock.unlock();
+        lock.withUntimedReentry().unlock();
+        try (Locks.Held other = held(request("in doubt", Mode.EXCLUSIVE))) {
+            assertThat(node.lock(other.key()).withUntimedReentry().tryLock()).isFalse();
+        }
+    }
+
+    /** A single node loses no lock by itself. {@code ClusterLockTest} has real losses. */
+    private static void lose(final String key) {
+        callerOf(key).revoke();
+    }
+
+    private static Caller callerOf(final String key) {
+        return node.locks().holdsOfThread().get(key).held().caller();
     }
 
     private static CompletableFuture<Locks.Attempt> request(final String key, final Mode mode) {

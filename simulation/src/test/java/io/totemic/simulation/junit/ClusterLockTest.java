@@ -63,6 +63,12 @@ final class ClusterLockTest {
         lost.lock();
         assertThat(lost.getHoldCount()).isEqualTo(1);
         lost.unlock();
+
+        assertThat(other.tryLock()).isTrue();
+        other.unlock();
+        assertThat(lost.getHoldCount()).isEqualTo(2);
+        assertThat(lost.isHeldByCurrentThread()).isFalse();
+        assertThatThrownBy(lost::unlock).isInstanceOf(LockLostException.class);
     }
 
     /** Without any majority the lock is only suspended, and would return to the thread that has skipped its unlock. */
