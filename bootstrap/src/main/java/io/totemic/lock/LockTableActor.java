@@ -246,7 +246,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             List.copyOf(numbersOf.getOrDefault(ended.owner(), new TreeMap<>()).values())
                     .forEach(number -> release(number));
         } else if (message instanceof Compare) {
-            requests.compareAll(effects);
+            requests.comparePostponed(effects);
         } else if (message instanceof GetState get) {
             get.replyTo().tell(stateOf(get.key()));
         } else if (message instanceof LockTable.CallState get) {

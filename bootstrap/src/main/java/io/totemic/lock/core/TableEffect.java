@@ -70,7 +70,7 @@ public sealed interface TableEffect {
         }
     }
 
-    /** Call {@link TableRequests#compareAll} after a pause. */
+    /** Call {@link TableRequests#comparePostponed} after a pause. */
     record CompareLater() implements TableEffect {
         @Override
         public void applyTo(final Handler handler) {

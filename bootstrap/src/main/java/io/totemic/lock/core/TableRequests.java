@@ -10,8 +10,10 @@ import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -65,7 +67,13 @@ public final class TableRequests {
         }
     }
 
+    /** How many requests are repeated after one pause, so that a replica that has no room is not flooded. */
+    private static final int REPEATED_MAX = 1_000;
+
     private final TreeMap<Long, Request> requests = new TreeMap<>();
+
+    /** The requests to compare again after a pause, the one that has waited longest first. */
+    private final Set<Long> postponed = new LinkedHashSet<>();
 
     private GroupMember self;
     private TableState state = TableState.EMPTY;
@@ -300,17 +308,17 @@ public final class TableRequests {
         }
         request.isAsking = false;
         if (outcome == null) {
-            out.add(new TableEffect.CompareLater());
+            compareLater(number, out);
         } else if (request.stage == Stage.WAITING) {
             if (outcome == Outcome.STARTING || (outcome == Outcome.BUSY && state.isStarting())) {
                 // The table began anew while the request was on its way.
-                out.add(new TableEffect.CompareLater());
+                compareLater(number, out);
             } else if (outcome == Outcome.FULL || outcome == Outcome.BUSY) {
                 end(number, outcome == Outcome.FULL ? Notice.FULL : busyOrTakeover(request), out);
                 compareIfInForce(number, out);
             } else if (request.isInterrupted) {
                 // The request may have been removed again, and that state may have overtaken this answer.
-                out.add(new TableEffect.CompareLater());
+                compareLater(number, out);
             }
         } else if (outcome != Outcome.GONE || !isReleaseOnItsWay(number, request)) {
             compareIfInForce(number, out);
@@ -322,9 +330,27 @@ public final class TableRequests {
         return !request.isInterrupted && state.queue(request.key).line().contains(new Owner(self, number));
     }
 
+    private void compareLater(final long number, final Effects<TableEffect> out) {
+        postponed.add(number);
+        out.add(new TableEffect.CompareLater());
+    }
+
+    /** The pause of {@link TableEffect.CompareLater} is over. */
+    public void comparePostponed(final Effects<TableEffect> out) {
+        for (final long number : postponed.stream().limit(REPEATED_MAX).toList()) {
+            postponed.remove(number);
+            // A table that comes into force again compares all requests.
+            compareIfInForce(number, out);
+        }
+        if (!postponed.isEmpty()) {
+            out.add(new TableEffect.CompareLater());
+        }
+    }
+
     /** Compares all requests with the table again. */
     public void compareAll(final Effects<TableEffect> out) {
         if (isInForce) {
+            postponed.clear();
             compared = now;
             state.queues().forEach((key, queue) -> queue.line().stream().forEach(wish -> recall(key, wish.owner())));
             List.copyOf(requests.keySet()).forEach(number -> compare(number, out));

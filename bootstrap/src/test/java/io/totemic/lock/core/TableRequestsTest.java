@@ -136,7 +136,7 @@ final class TableRequestsTest {
 
         requests.onAnswered(number, Outcome.QUEUED, effects);
         assertThat(effects()).containsExactly(new TableEffect.CompareLater());
-        requests.compareAll(effects);
+        requests.comparePostponed(effects);
         assertThat(effects()).containsExactly(new AskAcquire(number, "a", ALONE, PATIENT));
     }
 
@@ -202,6 +202,48 @@ final class TableRequestsTest {
         show();
 
         assertThat(effects()).containsExactly(new Tell(number, Notice.BUSY, null), new AskRelease(number, "a"));
+    }
+
+    @Test
+    void shouldRepeatALimitedNumberOfRefusedRequestsAfterEachPause() {
+        show();
+        for (int i = 0; i < 1_500; i++) {
+            requests.onAnswered(requests.onAcquire("a", ALONE, PATIENT, effects), null, effects);
+        }
+        effects();
+
+        requests.comparePostponed(effects);
+        assertThat(effects())
+                .hasSize(1_001)
+                .endsWith(new AskAcquire(1_000, "a", ALONE, PATIENT), new TableEffect.CompareLater());
+        requests.onAnswered(1, null, effects);
+        effects();
+        requests.comparePostponed(effects);
+
+        assertThat(effects())
+                .hasSize(501)
+                .startsWith(new AskAcquire(1_001, "a", ALONE, PATIENT))
+                .endsWith(new AskAcquire(1, "a", ALONE, PATIENT));
+    }
+
+    @Test
+    void shouldHoldARequestBackThatMeetsANewLifeOfTheTable() {
+        show();
+        final long number = requests.onAcquire("a", ALONE, !PATIENT, effects);
+        final Place begun = new Place(2, 1);
+        table = table.retain(new TreeSet<>(List.of(SELF)), begun);
+        requests.onState(table, begun, SELF, effects);
+        effects();
+
+        requests.onAnswered(number, Outcome.STARTING, effects);
+        requests.comparePostponed(effects);
+        assertThat(effects()).containsExactly(new TableEffect.CompareLater());
+        requests.onState(table.settle(begun, new Place(2, 2)), new Place(2, 2), SELF, effects);
+
+        assertThat(requests.onAnswerDue(number, effects))
+                .as("the answer is on its way")
+                .isTrue();
+        assertThat(effects()).containsExactly(new AskAcquire(number, "a", ALONE, !PATIENT));
     }
 
     @Test
