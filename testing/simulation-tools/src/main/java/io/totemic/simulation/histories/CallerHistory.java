@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -27,7 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * A run of {@link CarelessCaller}s under all kinds of faults, with pauses of any length.
  *
  * <ul>
- *   <li>{@code isHeld()} is never true for two holders that exclude each other.
+ *   <li>{@code isHeld()} is never true for two holders that exclude each other, also after a downgrade.
  *   <li>The writes of a node are made in the order of their calls.
  *   <li>Each call is answered, and in the end no lock is left without an owner.
  * </ul>
@@ -40,7 +41,10 @@ final class CallerHistory implements History {
     private static final Duration LAST = Duration.ofSeconds(40);
     private static final int PAUSE_MAX_MS = 6_000;
 
+    private static final long SALT = 0x3C6E_F372_FE94_F82BL;
+
     private final SimulatedCluster cluster;
+    private final SplittableRandom downgrades;
     private final List<CarelessCaller> all = new ArrayList<>();
     private final TreeMap<NodeId, CarelessCaller> latest = new TreeMap<>();
     private final TreeMap<String, Long> counts = new TreeMap<>();
@@ -51,6 +55,7 @@ final class CallerHistory implements History {
     /** For this cluster, in which all nodes are down. */
     CallerHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
+        downgrades = new SplittableRandom(cluster.seed() ^ SALT);
         variation = Variation.plain(cluster.all().size());
     }
 
@@ -156,6 +161,11 @@ final class CallerHistory implements History {
                 }
             }
         }
+    }
+
+    /** The random numbers that decide on downgrades, which are drawn apart from those of calls and faults. */
+    SplittableRandom downgrades() {
+        return downgrades;
     }
 
     void count(final String what) {

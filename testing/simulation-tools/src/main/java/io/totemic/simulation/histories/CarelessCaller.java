@@ -35,12 +35,14 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
  */
 final class CarelessCaller {
     private static final int HELD_MAX_MS = 600;
+    private static final int STEPS_PER_DOWNGRADE = 30;
 
     /** A lock in the hands of this code. */
     record Holding(Held held, Mode mode, Duration until) {}
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
+    private final SplittableRandom downgrades;
     private final CallerHistory history;
     private final TotemicNode node;
     private final ReplicatedMap<Integer, Integer> map;
@@ -63,6 +65,7 @@ final class CarelessCaller {
         this.history = history;
         this.node = node;
         random = cluster.random();
+        downgrades = history.downgrades();
         map = ReplicatedMap.of(node.spawn(ReplicatedMap.create(node, "it", settings), "map"));
         openTable();
     }
@@ -102,6 +105,10 @@ final class CarelessCaller {
             if (cluster.now().compareTo(holding.until) >= 0) {
                 holdings.remove(holding);
                 open.add(holding.held.release().toCompletableFuture());
+            } else if (holding.mode == Mode.EXCLUSIVE && downgrades.nextInt(STEPS_PER_DOWNGRADE) == 0) {
+                history.count("downgrades");
+                holdings.set(holdings.indexOf(holding), new Holding(holding.held, Mode.SHARED, holding.until));
+                holding.held.downgrade();
             }
         }
         if (mayBegin) {

@@ -22,6 +22,6 @@ final class CallerHistoryTest {
             assertThat(history.run()).isEmpty();
             counts.putAll(history.counts());
         });
-        assertThat(counts).containsKeys("grants", "writes", "calls given up", "blocks", "tables closed");
+        assertThat(counts).containsKeys("grants", "downgrades", "writes", "calls given up", "blocks", "tables closed");
     }
 }
