@@ -99,6 +99,9 @@ record Evidence(
         boolean isFirst = true;
         for (final NodeId one : witnesses().and(ring.candidates())) {
             for (final NodeId other : accusersOf(one).and(ring.candidates())) {
+                if (isLossOfOneNode(one, other)) {
+                    continue;
+                }
                 if (isFirst) {
                     ends.put(one, reports.get(other).get(one));
                     ends.put(other, reports.get(other).get(one));
@@ -111,6 +114,15 @@ record Evidence(
         return ends.isEmpty() || ends.containsKey(self) || !canSpare(NodeSet.of(ends.lastKey()))
                 ? new TreeMap<>()
                 : new TreeMap<>(ends.tailMap(ends.lastKey()));
+    }
+
+    /**
+     * Both ends of a lossy path accuse each other. If only one does, it has merely been the first to notice that the
+     * other loses frames on all paths.
+     */
+    private boolean isLossOfOneNode(final NodeId accused, final NodeId accuser) {
+        return reports.get(accuser).get(accused) == Symptom.LOSSY
+                && !reports.get(accused).containsKey(accuser);
     }
 
     /**

@@ -84,6 +84,13 @@ class SickHistoryTest {
         assertThat(violationsOf(805497497106L, 1)).isEmpty();
     }
 
+    /** A healthy node was the first to notice the loss of another, and was excluded as the higher end of that path. */
+    @Test
+    @Tag("full")
+    void shouldNotBlameTheFirstNodeThatNoticesLoss() {
+        assertThat(violationsOf(958712336293L, 1)).isEmpty();
+    }
+
     @Test
     @Tag("full")
     void shouldServeInMoreHistories() {
