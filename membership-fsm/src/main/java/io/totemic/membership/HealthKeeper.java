@@ -88,6 +88,8 @@ final class HealthKeeper {
                     exclude.culprits().stream().map(SickNode::node).toList()));
         } else if (effect instanceof HealthEffect.KeepOut keepOut) {
             fsm.onUnfit(keepOut.nodes());
+        } else if (effect instanceof HealthEffect.Witnesses witnesses) {
+            fsm.onWitnesses(witnesses.nodes());
         } else if (effect instanceof HealthEffect.Banned banned) {
             log.banned(banned);
             probe.quarantined(banned.culprit().node(), banned.holdNs());

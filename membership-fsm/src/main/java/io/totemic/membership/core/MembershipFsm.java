@@ -233,6 +233,11 @@ public final class MembershipFsm {
         formation.connectivity.unfit(nodes);
     }
 
+    /** The ring stands still, and only these nodes answer well. Empty if the health check has no opinion. */
+    public void onWitnesses(final NodeSet nodes) {
+        formation.onWitnesses(nodes);
+    }
+
     /** Whether the nodes that wait for this one can exclude it, as far as their builds are known. */
     public boolean canBeLeftOut() {
         final NodeSet others = formation.sets().candidates().minus(formation.self());

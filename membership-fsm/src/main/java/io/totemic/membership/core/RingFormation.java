@@ -51,6 +51,7 @@ final class RingFormation {
     private boolean hasFailedToReceive;
     private boolean hasLeft;
     private boolean hasSilence;
+    private NodeSet witnesses = NodeSet.EMPTY;
 
     RingFormation(final MembershipSettings settings, final LongUnaryOperator random) {
         this.settings = settings;
@@ -242,6 +243,10 @@ final class RingFormation {
         return settlesAtOnce() && isMajority(installedMembers);
     }
 
+    void onWitnesses(final NodeSet nodes) {
+        witnesses = nodes;
+    }
+
     boolean isMajority(final NodeSet nodes) {
         return 2 * nodes.size() > settings.configured().size();
     }
@@ -256,6 +261,10 @@ final class RingFormation {
     }
 
     void merge(final Join join, final long nowNs) {
+        if (isFalseAccusation(join)) {
+            exclude(NodeSet.of(join.sender()));
+            return;
+        }
         if (join.failedList().contains(self()) && installedMembers.contains(join.sender()) && judgesByProgress()) {
             // Differs from Corosync. This node now excludes its accuser, and a member that heard of that before it
             // heard the accusation would give up the healthy one of the two.
@@ -269,6 +278,19 @@ final class RingFormation {
         }
         // Nodes that know nothing of a sick node would bring it along.
         exclude(connectivity.unfit().and(sets.procList()).minus(installedMembers));
+    }
+
+    /**
+     * Whether a member that answers badly wants to drop one that answers well. Differs from Corosync, which believes
+     * every member, although a node that receives hardly anything finds all others silent.
+     */
+    private boolean isFalseAccusation(final Join join) {
+        final NodeSet sound = witnesses.and(sets.candidates()).and(installedMembers);
+        return installedMembers.contains(join.sender())
+                && !sound.contains(join.sender())
+                && !join.failedList().contains(self())
+                && !join.failedList().and(sound).isEmpty()
+                && isMajority(sound);
     }
 
     /**

@@ -189,7 +189,7 @@ record Evidence(
         return !nodes.contains(self) && ring.isMajority(witnesses().minus(nodes));
     }
 
-    private NodeSet witnesses() {
+    NodeSet witnesses() {
         return NodeSet.copyOf(reports.keySet());
     }
 

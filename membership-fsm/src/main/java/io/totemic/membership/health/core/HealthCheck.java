@@ -67,6 +67,7 @@ public final class HealthCheck {
     private NodeSet suspected = NodeSet.EMPTY;
     private long suspectedSinceNs;
     private SortedMap<NodeId, Symptom> keptOut = new TreeMap<>();
+    private NodeSet witnesses = NodeSet.EMPTY;
     private NodeSet needed = NodeSet.EMPTY;
     private long neededUntilNs = PeerHealth.NEVER_NS;
     private List<SickNode> sickNodes = List.of();
@@ -156,6 +157,7 @@ public final class HealthCheck {
                 suspected = NodeSet.EMPTY;
                 sickNodes = List.of();
                 keepOut(new TreeMap<>(), out);
+                nameWitnesses(NodeSet.EMPTY, out);
             }
             return Math.min(examinationNs(), mayAsk() ? own.diskDeadlineNs(timers) : Deadlines.NONE);
         }
@@ -231,6 +233,8 @@ public final class HealthCheck {
         }
         keepOut(unfit(evidence, clear, NodeSet.copyOf(culprits.keySet()), nowNs), out);
         sickNodes = listOf(toName(evidence, clear, nowNs));
+        final boolean isOverdue = state == State.EXAMINING && nowNs - stalledSinceNs >= timers.deadlineNs();
+        nameWitnesses(isOverdue ? evidence.witnesses() : NodeSet.EMPTY, out);
     }
 
     /** The nodes outside the ring, and those that are just being excluded, that would hold it up again. */
@@ -448,6 +452,13 @@ public final class HealthCheck {
             out.add(new HealthEffect.KeepOut(NodeSet.copyOf(unfit.keySet())));
         }
         keptOut = unfit;
+    }
+
+    private void nameWitnesses(final NodeSet nodes, final Effects<HealthEffect> out) {
+        if (!nodes.equals(witnesses)) {
+            witnesses = nodes;
+            out.add(new HealthEffect.Witnesses(nodes));
+        }
     }
 
     private PeerHealth peer(final NodeId node, final long nowNs) {

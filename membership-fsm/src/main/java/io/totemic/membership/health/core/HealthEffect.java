@@ -21,6 +21,12 @@ public sealed interface HealthEffect {
     /** Admit none of these nodes to a ring. Replaces the previous set. */
     record KeepOut(NodeSet nodes) implements HealthEffect {}
 
+    /**
+     * The ring has stood still for a deadline, and only these nodes answer this one in time on all streams. Replaces the
+     * previous set, and is empty at other times.
+     */
+    record Witnesses(NodeSet nodes) implements HealthEffect {}
+
     /** Log that a node stays out for this time, because only another attempt can show whether it has recovered. */
     record Banned(SickNode culprit, long holdNs) implements HealthEffect {}
 }
