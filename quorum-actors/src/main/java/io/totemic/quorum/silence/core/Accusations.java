@@ -54,10 +54,9 @@ record Accusations(
         return reports.values().stream().map(list).reduce(list.apply(own), NodeSet::plus);
     }
 
-    /** A node that loses most of its frames can look like one broken link, and the steady end must not pay for that. */
+    /** A node that loses most of its frames can look like one broken link, and the other end must not pay for that. */
     private boolean isToBlame(final NodeSet end, final NodeSet link) {
-        return end.isSubsetOf(link)
-                && (end.isSubsetOf(unsteady) || link.and(unsteady).isEmpty());
+        return end.isSubsetOf(link) && link.minus(end).and(unsteady).isEmpty();
     }
 
     private boolean canSpare(final NodeSet nodes, final PrimaryRule rule) {

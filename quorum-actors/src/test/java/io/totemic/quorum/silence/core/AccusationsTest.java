@@ -52,8 +52,8 @@ class AccusationsTest {
     }
 
     @ParameterizedTest(name = "unsteady: {0}")
-    @CsvSource({"2, false", "3, true", "23, true"})
-    void shouldNotBlameTheSteadyEndOfALinkToAnUnsteadyNode(final String unsteady, final boolean isExcluded) {
+    @CsvSource({"2, false", "3, true", "23, false"})
+    void shouldNotBlameTheOtherEndOfALinkToAnUnsteadyNode(final String unsteady, final boolean isExcluded) {
         final Accusations accusations = accusations("123", "1:-:-:- 2:3:3:- 3:2:2:-", nodes(unsteady));
 
         assertThat(accusations.verdict(rule(nodes("123")), true).isPresent()).isEqualTo(isExcluded);
