@@ -89,7 +89,8 @@ public final class StallWatch {
             return null;
         }
         final long sinceNs = isSynchronised ? reportable(Math.min(tokenDueNs, behindSinceNs), nowNs) : behindSinceNs;
-        final long missingNs = sinceNs == Deadlines.NONE ? Deadlines.NONE : reportable(missingSinceNs, nowNs);
+        final long missingNs =
+                sinceNs == Deadlines.NONE || nowNs >= excusedNs() ? Deadlines.NONE : reportable(missingSinceNs, nowNs);
         if (sinceNs == reportedSinceNs && missingNs == reportedMissingSinceNs) {
             return null;
         }
@@ -98,12 +99,25 @@ public final class StallWatch {
         return new Report(ringId, sinceNs, missingNs, ownAru);
     }
 
+    /**
+     * Only the token can ask for a missing message. From this time on, the token has been away for longer than it has
+     * asked, so the message is missing because the token is.
+     */
+    private long excusedNs() {
+        return missingSinceNs == Deadlines.NONE
+                ? Deadlines.NONE
+                : tokenDueNs + Math.max(0, tokenDueNs - missingSinceNs) + REPORT_AFTER_NS;
+    }
+
     private static long reportable(final long sinceNs, final long nowNs) {
         return sinceNs <= nowNs - REPORT_AFTER_NS ? sinceNs : Deadlines.NONE;
     }
 
     /** When to call {@link #poll} if no token arrives. */
     public long nextNs() {
+        if (ringId != null && reportedMissingSinceNs != Deadlines.NONE) {
+            return excusedNs();
+        }
         return ringId == null || reportedSinceNs != Deadlines.NONE
                 ? Deadlines.NONE
                 : Math.min(tokenDueNs, behindSinceNs) + REPORT_AFTER_NS;

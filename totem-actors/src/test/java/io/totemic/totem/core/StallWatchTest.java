@@ -33,6 +33,7 @@ class StallWatchTest {
             another node misses a frame | 10:5:3:5:0 90:7:3:7:0            | 90      | 10            | -
             this node misses a frame    | 10:5:3:3:0 90:7:3:3:0            | 90      | 10            | 10
             also if the token is held   | 10:5:3:3:500                     | 90      | 10            | 10
+            not if the token is lost    | 10:5:3:3:0 90:7:3:3:0            | 220     | 10            | -
             the frame arrives           | 10:5:3:3:0 90:7:3:3:0 95:7:7:7:0 | 96      | -             | -
             """)
     void shouldTellSinceWhenTheRingHasStoodStill(
