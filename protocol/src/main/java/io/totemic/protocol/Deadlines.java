@@ -37,6 +37,13 @@ public final class Deadlines<K extends Enum<K>> {
         dueNs[name.ordinal()] = atNs;
     }
 
+    /** Moves an armed deadline to {@code atNs}, unless it is later already. */
+    public void postpone(final K name, final long atNs) {
+        if (atNs > dueNs[name.ordinal()]) {
+            set(name, atNs);
+        }
+    }
+
     /** Disarms {@code name}; no effect if it is not armed. */
     public void cancel(final K name) {
         dueNs[name.ordinal()] = NONE;

@@ -35,6 +35,9 @@ final class Gather extends MembershipState {
         }
         if (fsm.sets().equalThoseOf(join)) {
             if (!join.isLeave()) {
+                if (!consensus.contains(join.sender()) && fsm.installedMembers().contains(join.sender())) {
+                    fsm.awaitFurtherJoins(nowNs);
+                }
                 consensus = consensus.plus(join.sender());
             }
             if (isAgreed()) {

@@ -375,6 +375,17 @@ final class RingFormation {
         }
     }
 
+    /**
+     * A member has agreed. Differs from Corosync: if that happens just before the consensus timeout, this node may have
+     * been cut off until now, so the other members get time to repeat their JOINs.
+     */
+    void awaitFurtherJoins(final long nowNs) {
+        final long graceNs = Math.min(2 * settings.joinPauseMaxNs(), settings.consensusNs() / 2);
+        if (judgesByProgress()) {
+            deadlines.postpone(MembershipDeadline.CONSENSUS, nowNs + graceNs);
+        }
+    }
+
     void awaitCommitToken(final long nowNs) {
         deadlines.set(MembershipDeadline.GATHER_TOKEN_LOSS, nowNs + settings.tokenNs());
     }

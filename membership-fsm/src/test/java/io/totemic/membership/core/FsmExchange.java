@@ -27,6 +27,8 @@ import java.util.function.Function;
  */
 final class FsmExchange {
 
+    static final long CONSENSUS_NS = FsmDriver.TOKEN_NS * 6 / 5;
+
     static final long MERGE_NS = 200_000_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -192,7 +194,7 @@ final class FsmExchange {
                     FsmDriver.RETRANSMIT_NS,
                     FsmDriver.JOIN_NS,
                     0,
-                    FsmDriver.TOKEN_NS * 6 / 5,
+                    CONSENSUS_NS,
                     FsmDriver.MERGE_NS,
                     capabilities);
             fsm = new MembershipFsm(settings, bound -> bound / 2);
