@@ -22,8 +22,8 @@ public sealed interface HealthEffect {
     record KeepOut(NodeSet nodes) implements HealthEffect {}
 
     /**
-     * The ring has stood still for a deadline, and only these nodes answer this one in time on all streams. Replaces the
-     * previous set, and is empty at other times.
+     * The ring has stood still for a deadline, and only these nodes answer this one in time on all streams. Replaces
+     * the previous set, and is empty at other times.
      */
     record Witnesses(NodeSet nodes) implements HealthEffect {}
 
