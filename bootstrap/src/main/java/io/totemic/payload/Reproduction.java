@@ -123,7 +123,7 @@ final class Reproduction {
     private static boolean hasElements(final Written stored, final List<Written> arrays) {
         final List<Written> elements = stored.children();
         return arrays.get(0).kind() == Kind.SET
-                ? pairOff(elements, placesOf(arrays), Reproduction::isIn).isEmpty()
+                ? Matching.isComplete(elements, placesOf(arrays), Reproduction::isIn)
                 : IntStream.range(0, elements.size()).allMatch(i -> isIn(elements.get(i), childrenAt(arrays, i)));
     }
 

@@ -237,6 +237,18 @@ final class RespellingTest {
         assertSpelling(new Count(7), plain("{'number':'7'}"));
     }
 
+    record Label(Integer zone, int id) {}
+
+    record Labelled(Set<Label> labels) {}
+
+    @Test
+    void shouldAcceptASetInWhichOneElementLooksLikeAPartOfAnother() throws IOException {
+        final Labelled key = new Labelled(Set.of(new Label(null, 15), new Label(1, 15)));
+
+        assertSpelling(key, plain("{'labels':[{'id':15},{'zone':1,'id':15}]}"));
+        assertSpelling(key, plain("{'labels':[{'zone':1,'id':15},{'id':15}]}"));
+    }
+
     @Test
     void shouldAcceptOtherSpellingsWithinAnUnwrappedMember() throws IOException {
         final Unwrapping key = new Unwrapping();
