@@ -37,7 +37,13 @@ final class SimulationTest {
     @Test
     @Tag("full")
     void shouldHoldAllPropertiesInMoreSeeds() {
-        assertAllProperties(41, 300);
+        assertAllProperties(41, 120);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldHoldAllPropertiesInManySeeds() {
+        assertAllProperties(121, 300);
     }
 
     private static void assertAllProperties(final long firstSeed, final long lastSeed) {

@@ -109,15 +109,22 @@ final class AsymmetricLinksTest {
         }
     }
 
-    /**
-     * 240 patterns of missing directions between 3 to 7 nodes. {@code Settling} and {@code Liveness} are among the
-     * checkers.
-     */
     @Test
     @Tag("full")
     void shouldComeToRestUnderAnyPatternAndHealAfterIt() {
+        assertRestUnderPatterns(1, 60);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldComeToRestUnderMorePatterns() {
+        assertRestUnderPatterns(61, 240);
+    }
+
+    /** Each seed is a pattern of missing directions. {@code Settling} and {@code Liveness} are among the checkers. */
+    private static void assertRestUnderPatterns(final int firstSeed, final int lastSeed) {
         try (Simulation simulation = new Simulation()) {
-            for (int seed = 1; seed <= 240; seed++) {
+            for (int seed = firstSeed; seed <= lastSeed; seed++) {
                 final SimulationOptions options =
                         new SimulationOptions(3 + seed % 5, 30_000_000_000L, FaultProfile.MISSING_LINKS);
                 final SimulationResult result = simulation.run(seed, options);

@@ -16,14 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A ring of 64 nodes forms from a cold start, loses 20 nodes at once, splits into four parts, and becomes one again.
+ * A large ring forms from a cold start, loses many nodes at once, splits into four parts, and becomes one again.
  */
 @Tag("full")
 @Tag("virtual")
 final class LargeRingTest {
 
-    private static final int NODES = 64;
-    private static final int LOST = 20;
     private static final Duration CRASHED = Duration.ofSeconds(1);
     private static final Duration STARTED_AGAIN = Duration.ofSeconds(5);
     private static final Duration PARTED = Duration.ofSeconds(6);
@@ -40,21 +38,37 @@ final class LargeRingTest {
     private static final Duration MERGE_BOUND = Duration.ofMillis(200 + 1_200 + 800);
 
     @Test
-    void shouldFormLoseAndMerge() {
+    void shouldFormLoseAndMergeWith32Nodes() {
+        assertFormsLosesAndMerges(32, 10);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldFormLoseAndMergeWith64Nodes() {
+        assertFormsLosesAndMerges(64, 20);
+    }
+
+    private static void assertFormsLosesAndMerges(final int nodes, final int lost) {
+        final int quarter = nodes / 4;
         final Schedule.Builder schedule = Schedule.builder();
-        IntStream.rangeClosed(1, NODES).forEach(node -> schedule.slowDisk(node, Duration.ofMillis(1)));
-        schedule.start(range(1, NODES)).at(CRASHED).crash(range(NODES - LOST + 1, NODES));
-        schedule.at(STARTED_AGAIN).start(range(NODES - LOST + 1, NODES));
-        schedule.at(PARTED).partition(set(1, 16), set(17, 32), set(33, 48), set(49, 64));
+        IntStream.rangeClosed(1, nodes).forEach(node -> schedule.slowDisk(node, Duration.ofMillis(1)));
+        schedule.start(range(1, nodes)).at(CRASHED).crash(range(nodes - lost + 1, nodes));
+        schedule.at(STARTED_AGAIN).start(range(nodes - lost + 1, nodes));
+        schedule.at(PARTED)
+                .partition(
+                        set(1, quarter),
+                        set(quarter + 1, 2 * quarter),
+                        set(2 * quarter + 1, 3 * quarter),
+                        set(3 * quarter + 1, nodes));
         final List<Run> runs =
-                Runs.of(NODES, END).seeds(1).of(schedule.at(JOINED).join().build());
+                Runs.of(nodes, END).seeds(1).of(schedule.at(JOINED).join().build());
 
         for (final Run run : runs) {
-            assertThat(run.untilOnRingOf(set(1, NODES), 1, Duration.ZERO)).isLessThan(MERGE_BOUND);
-            assertThat(run.untilOnRingOf(set(1, NODES - LOST), 1, CRASHED)).isLessThan(LOSS_BOUND);
-            assertThat(run.untilOnRingOf(set(1, NODES), 1, STARTED_AGAIN)).isLessThan(MERGE_BOUND);
-            assertThat(run.untilOnRingOf(set(1, 16), 1, PARTED)).isLessThan(LOSS_BOUND);
-            assertThat(run.untilOnRingOf(set(1, NODES), 1, JOINED)).isLessThan(MERGE_BOUND);
+            assertThat(run.untilOnRingOf(set(1, nodes), 1, Duration.ZERO)).isLessThan(MERGE_BOUND);
+            assertThat(run.untilOnRingOf(set(1, nodes - lost), 1, CRASHED)).isLessThan(LOSS_BOUND);
+            assertThat(run.untilOnRingOf(set(1, nodes), 1, STARTED_AGAIN)).isLessThan(MERGE_BOUND);
+            assertThat(run.untilOnRingOf(set(1, quarter), 1, PARTED)).isLessThan(LOSS_BOUND);
+            assertThat(run.untilOnRingOf(set(1, nodes), 1, JOINED)).isLessThan(MERGE_BOUND);
         }
     }
 
