@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.schedule.FaultProfile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,6 +36,17 @@ final class EveryProfileTest {
                 assertThat(result.violations()).as("seed %d", seed).isEmpty();
                 assertThat(result.rings()).isPositive();
             }
+        }
+    }
+
+    /** The cluster shrank to one node, which restarted at once, while a removed node still had its lease. */
+    @Test
+    void shouldWaitForTheLeaseOfARemovedNodeAfterARestart() {
+        try (Simulation simulation = new Simulation()) {
+            assertThat(simulation
+                            .run(FaultProfile.named("rosters").scenario(816692650865L, 3, 20_000_000_000L))
+                            .violations())
+                    .isEmpty();
         }
     }
 }

@@ -29,6 +29,9 @@ public final class LeaseStart {
     /** The nodes of the roster and of the file. With the roster of another cluster, only the file names the absent. */
     private NodeSet listed = NodeSet.EMPTY;
 
+    /** Whether the roster has ever changed. A node that was removed may still rely on a promise of a member. */
+    private boolean mayHaveFormerNodes;
+
     private RingId ring;
     private long startNs;
 
@@ -88,6 +91,7 @@ public final class LeaseStart {
             ring = status.ringId();
             members = status.members();
             listed = status.roster().nodes();
+            mayHaveFormerNodes = status.roster().number() > 1;
             final long knownNs = promisesKnownNs(rule, forgottenUntilNs);
             startNs = knownNs > nowNs ? knownNs : Long.MIN_VALUE;
         }
@@ -96,8 +100,10 @@ public final class LeaseStart {
 
     /** By these times of the members, when each majority has one that has forgotten nothing that still matters. */
     public long promisesKnownNs(final PrimaryRule rule, final Map<NodeId, Long> forgottenUntilNs) {
+        final boolean isNobodyAbsent =
+                !mayHaveFormerNodes && rule.nodes().plus(listed).isSubsetOf(members);
         // Without a majority, fencing or an operator vouches for the absent nodes.
-        if (rule.nodes().plus(listed).isSubsetOf(members) || !rule.isMajority(members)) {
+        if (isNobodyAbsent || !rule.isMajority(members)) {
             return Long.MIN_VALUE;
         }
         NodeSet unknown = rule.nodes().minus(steady);
