@@ -139,17 +139,15 @@ final class RingWatch<M> {
                 onRing();
             }
             onVerdict();
-            stand();
         } else if (signal instanceof LeaseOver) {
             continueFor(lease().remaining());
-            stand();
-        } else if (signal instanceof LeaseBegun || signal instanceof TakeoverDue) {
-            stand();
         } else if (signal instanceof PastWaited) {
             absentees.onPastWaited();
         } else if (signal instanceof Waited waited) {
             absentees.onWaited(waited.node);
         }
+        // Any timer may be the first thing that happens after a pause in which the lease has ended.
+        stand();
     }
 
     Standing standing() {

@@ -14,6 +14,7 @@ import io.totemic.singleton.ClusterSingleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -52,6 +53,18 @@ final class SingletonHistoryTest {
             final SingletonHistory history = new SingletonHistory(cluster, true);
             assertThat(history.run()).isEmpty();
         });
+    }
+
+    /** A node was paused while it waited for a takeover, and its first timer afterwards granted the lock. */
+    @Test
+    void shouldNotStartAfterAPauseInWhichTheLeaseHasEnded() {
+        final List<String> violations = new ArrayList<>();
+        Histories.drawn(HistoryKind.SINGLETON_PAUSED, OptionalInt.empty()).run(252132114876L, 1, outcome -> {
+            violations.addAll(outcome.violations());
+            return true;
+        });
+
+        assertThat(violations).isEmpty();
     }
 
     /** The instance is never missing for longer than a rotation takes, and no change of the ring interrupts it. */
