@@ -145,7 +145,8 @@ final class RollingRestarts implements History {
         final int[] all =
                 cluster.all().asList().stream().mapToInt(NodeId::value).toArray();
         cluster.runFor(Duration.ofMillis(random.nextInt(PAUSE_MAX_MS))).awaitOneRing();
-        cluster.leave(all).start(all).awaitOneRing();
+        // A node starts again only after its hand-over, which can take longer than the forming of a ring.
+        cluster.leave(all).start(all).awaitOneRing(ANSWERED_WITHIN);
         count("restarts of all nodes at once", 1);
     }
 
