@@ -42,14 +42,19 @@ final class DirectoryFaults {
         }
     }
 
-    /** Anything, including the loss of the node's data. */
-    String spoil(final int node, final int otherNode) {
+    /**
+     * Anything, including the loss of the node's data.
+     *
+     * @param isQuorumAlone whether the node needs no other vote. With the data of its own trial run, such a node is
+     *     that cluster, about to grow, and the manual says to set the data aside.
+     */
+    String spoil(final int node, final int otherNode, final boolean isQuorumAlone) {
         return switch (random.nextInt(12)) {
             case 0, 1 -> wipe(node);
-            case 2, 3 -> reuse(node, true);
-            case 4 -> reuse(node, false);
+            case 2, 3 -> reuse(node, foreign(node, !isQuorumAlone), true);
+            case 4 -> reuseRoster(node);
             case 5 -> cloneFrom(otherNode, node);
-            case 6 -> replaceState(node, foreign(node), "foreign state files");
+            case 6 -> replaceState(node, foreign(node, true), "foreign state files");
             case 7 -> spoilState(node);
             default -> spoilSmallFile(node);
         };
@@ -60,20 +65,23 @@ final class DirectoryFaults {
         return "wiped directories";
     }
 
-    /** The host has been in another cluster. */
-    String reuse(final int node, final boolean hasData) {
-        final SortedMap<String, byte[]> directory = foreign(node);
+    /** The host has been in another cluster, which has stored no data. */
+    String reuseRoster(final int node) {
+        return reuse(node, foreign(node, true), false);
+    }
+
+    private String reuse(final int node, final SortedMap<String, byte[]> directory, final boolean hasData) {
         directory.keySet().removeIf(name -> !hasData && (isState(name) || name.startsWith("lives")));
         cluster.host(node).putDirectory(directory);
         return hasData ? "foreign directories" : "foreign rosters";
     }
 
-    private SortedMap<String, byte[]> foreign(final int node) {
+    private SortedMap<String, byte[]> foreign(final int node, final boolean withTrialRuns) {
         if (!isLater) {
             isLater = true;
             cluster.all().forEach(each -> cluster.host(each.value()).skip(OtherClusters.LATER));
         }
-        return others.directoryOf(node, random);
+        return others.directoryOf(node, withTrialRuns, random);
     }
 
     /** Somebody has even renamed the files. Under their old names the node would not look at them. */

@@ -90,7 +90,7 @@ final class Operator {
         LOG.info("{}", file);
         if (nodes > 1 && random.nextInt(4) == 0) {
             final int node = anyOf(file.nodes());
-            did(directories.reuse(node, false), node);
+            did(directories.reuseRoster(node), node);
             foreign.add(node);
             if (random.nextBoolean()) {
                 split(List.of(node));
@@ -256,7 +256,8 @@ final class Operator {
             return;
         }
         if (2 * (lacking.size() + 1) < file.nodes().size()) {
-            final String what = directories.spoil(node, anyOf(file.without(node).nodes()));
+            final boolean isQuorumAlone = 2 * file.votesOf(Set.of(node)) > file.votesOf(file.nodes());
+            final String what = directories.spoil(node, anyOf(file.without(node).nodes()), isQuorumAlone);
             if (what.startsWith("foreign") || !foreign.isEmpty()) {
                 foreign.add(node);
             }
@@ -302,7 +303,7 @@ final class Operator {
             startable = file.nodes();
             cluster.kill(node);
         } else if (!isListed && random.nextBoolean()) {
-            did(random.nextBoolean() ? directories.wipe(node) : directories.reuse(node, false), node);
+            did(random.nextBoolean() ? directories.wipe(node) : directories.reuseRoster(node), node);
         }
         did(isListed ? (isRemoval ? "nodes removed" : "changes of votes") : "nodes added", file);
         if (random.nextBoolean()) {

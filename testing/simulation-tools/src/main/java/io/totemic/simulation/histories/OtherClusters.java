@@ -26,7 +26,9 @@ final class OtherClusters {
 
     private static final Duration RUN = Duration.ofSeconds(3);
 
-    private final Map<Integer, List<SortedMap<String, byte[]>>> directories = new TreeMap<>();
+    private record Directory(SortedMap<String, byte[]> files, boolean isOfTrialRun) {}
+
+    private final Map<Integer, List<Directory>> directories = new TreeMap<>();
 
     /** Runs them, with this name and with another one. */
     OtherClusters(final DrivenSimulation simulation, final ClusterSettings settings, final String name) {
@@ -66,13 +68,16 @@ final class OtherClusters {
         for (final int node : file.nodes()) {
             directories
                     .computeIfAbsent(node, any -> new ArrayList<>())
-                    .add(cluster.host(node).copyDirectory());
+                    .add(new Directory(
+                            cluster.host(node).copyDirectory(), file.nodes().size() == 1));
         }
     }
 
     /** The directory of this node in one of them. */
-    SortedMap<String, byte[]> directoryOf(final int node, final SplittableRandom random) {
-        final List<SortedMap<String, byte[]>> all = directories.get(node);
-        return new TreeMap<>(all.get(random.nextInt(all.size())));
+    SortedMap<String, byte[]> directoryOf(final int node, final boolean withTrialRuns, final SplittableRandom random) {
+        final List<Directory> all = directories.get(node).stream()
+                .filter(each -> withTrialRuns || !each.isOfTrialRun)
+                .toList();
+        return new TreeMap<>(all.get(random.nextInt(all.size())).files);
     }
 }
