@@ -352,7 +352,15 @@ final class BlockingMapTest {
         assertThat(bytesOfWrites(map)).isLessThan(2 * alone);
     }
 
+    /** The least of several rounds, because one round also counts whatever else the JVM's threads do meanwhile. */
     private static long bytesOfWrites(final ReplicatedMap<String, String> map) {
+        return IntStream.range(0, 5)
+                .mapToLong(round -> bytesOfOneRound(map))
+                .min()
+                .orElseThrow();
+    }
+
+    private static long bytesOfOneRound(final ReplicatedMap<String, String> map) {
         final var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         get(map.put("user x", ""));
         final long[] ids = threads.getAllThreadIds();
