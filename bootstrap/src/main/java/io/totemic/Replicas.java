@@ -15,6 +15,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
+import io.totemic.storage.Headroom;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StateDirectory;
@@ -222,6 +223,7 @@ public final class Replicas {
     private final Openers openers = new Openers();
     private final AtomicLong numbers = new AtomicLong();
     private final RecordFiles files = new RecordFiles();
+    private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
     private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
@@ -459,6 +461,18 @@ public final class Replicas {
     @InternalApi
     public Optional<Executor> snapshotThreads() {
         return Optional.ofNullable(snapshotThreads);
+    }
+
+    /** Sets the headroom for replicas that start later, so that a simulation does not depend on its own heap. */
+    @InternalApi
+    public void headroom(final Headroom other) {
+        headroom = other;
+    }
+
+    /** The memory in which replicas load, store and send their states. */
+    @InternalApi
+    public Headroom headroom() {
+        return headroom;
     }
 
     /** What must hear that this node leaves or ends. */

@@ -14,11 +14,11 @@ import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StreamingCodec;
-import io.totemic.replicated.core.ByteSource;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -261,6 +261,11 @@ final class MapCodecs {
         @Override
         public long estimatedBytes(final MapState state) {
             return state.contentBytes() + (long) state.entries().size() * (Integer.BYTES + STORED_BYTES);
+        }
+
+        @Override
+        public long heapBytes(final MapState state) {
+            return state.bytes();
         }
 
         @Override

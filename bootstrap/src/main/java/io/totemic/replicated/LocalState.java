@@ -33,6 +33,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     private final ReplicationSettings<S, C> settings;
     private final Clients<S, R> clients;
     private final Snapshots<S> snapshots;
+    private final ReplicaMemory<S> memory;
     private final ReplicaReport report;
 
     /** Null if this replica stores nothing. */
@@ -40,6 +41,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     private final ArrayDeque<StateEffect> waiting = new ArrayDeque<>();
     private long waitingBytes;
+    private long decodingBytes;
     private boolean isDecoding;
     private S state;
     private S checkpoint;
@@ -51,12 +53,14 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             final ReplicationSettings<S, C> settings,
             final Clients<S, R> clients,
             final Snapshots<S> snapshots,
+            final ReplicaMemory<S> memory,
             final ReplicaReport report,
             final StateLog<S> log) {
         this.machine = machine;
         this.settings = settings;
         this.clients = clients;
         this.snapshots = snapshots;
+        this.memory = memory;
         this.report = report;
         this.log = log;
         state = clients.state();
@@ -68,7 +72,18 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     /** Whether so much waits for a snapshot that the replica should be handed no more. */
     boolean isFull() {
-        return waitingBytes > settings.heldBackBytesMax();
+        return waitingBytes > settings.heldBackBytesMax() || (isDecoding && memory.unapplied.isTooLong());
+    }
+
+    /** Counts what this replica keeps in memory, and lets it ask for a newer state if too many commands wait. */
+    void account(final Replica core, final Effects<ReplicaEffect> out) {
+        memory.update(state);
+        memory.incoming.set(core.incomingBytes() + (isDecoding ? decodingBytes : 0));
+        // A further snapshot counts as a backlog, so that it arrives no faster than the one before it is decoded.
+        memory.unapplied.set(core.heldBackHeapBytes() + waitingBytes + (isDecoding ? core.incomingBytes() : 0));
+        if (!isDecoding && memory.unapplied.isTooLong()) {
+            core.onShortOfMemory(out);
+        }
     }
 
     void on(final StateEffect effect) {
@@ -102,6 +117,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         state = machine.initialState();
         checkpoint = null;
         waiting.clear();
+        waitingBytes = 0;
         snapshots.drop();
         clients.hide(state);
     }
@@ -123,6 +139,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     /** After it was applied, so that a command at which the state machine fails does not fail each start too. */
     private void store(final LogEntry entry) {
+        memory.onApplied(entry.sizeBytes());
         if (log != null && clients.isDurable()) {
             log.add(entry);
         }
@@ -220,6 +237,8 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     @Override
     public void installSnapshot(final StateEffect.InstallSnapshot effect) {
         isDecoding = true;
+        decodingBytes = effect.snapshot().remainingBytes();
+        memory.onStateBytes(decodingBytes);
         report.onSnapshot(effect.snapshot().remainingBytes());
         snapshots.decode(effect.snapshot());
     }
@@ -236,6 +255,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     private void replace(final S other) {
         state = other;
+        memory.onReplaced();
         if (log != null) {
             log.startOver();
         }

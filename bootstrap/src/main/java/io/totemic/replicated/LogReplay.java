@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.LogEntry;
@@ -28,7 +29,7 @@ final class LogReplay<S, C> {
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     /** What was found in the file at {@code path}. */
-    record Loaded<S>(S state, Recovered recovered, LogTail tail, String path) {}
+    record Loaded<S>(S state, Recovered recovered, LogTail tail, String path, long fileBytes) {}
 
     private final String group;
     private final StateMachine<S, C, ?> machine;
@@ -65,7 +66,7 @@ final class LogReplay<S, C> {
             final boolean isFirst) {
         final RecordFile.Found found;
         try {
-            found = file.readWithFormat(this::onRecord);
+            found = file.readInPieces(this::onRecord);
         } catch (final RuntimeException e) {
             throw new IllegalStateException(
                     file + " cannot be used, and is left as it is: " + Objects.requireNonNullElse(e.getMessage(), e),
@@ -112,27 +113,29 @@ final class LogReplay<S, C> {
                 state,
                 new Recovered(version, origin, version.isKnown() && label.isAdopted() ? 0 : replicas, set),
                 tail,
-                file.toString());
+                file.toString(),
+                file.lengthBytes());
     }
 
-    private void onRecord(final byte[] content, final int format) {
+    private void onRecord(final ByteSource content, final int format) {
         if (label == null) {
-            label = StateLabel.decode(content, format);
+            label = StateLabel.decode(content.takeRest(), format);
         } else if (!version.isKnown()) {
             onSnapshot(content);
         } else {
-            LogEntry.decode(content).forEach(this::apply);
+            LogEntry.read(content, this::apply);
         }
     }
 
-    private void onSnapshot(final byte[] snapshot) {
-        version = label.version();
-        replicas = label.replicas();
+    private void onSnapshot(final ByteSource snapshot) {
         if (!label.group().equals(group)) {
             throw new IllegalArgumentException("it has the state of " + label.group());
         }
-        state = settings.states().decode(snapshot);
-        snapshotBytes = snapshot.length;
+        snapshotBytes = snapshot.remainingBytes();
+        state = StreamingCodec.of(settings.states()).read(snapshot);
+        // Only now, because the disk may fail in the middle of the snapshot.
+        version = label.version();
+        replicas = label.replicas();
         tail.restartAt(version);
         tail.onStateBytes(snapshotBytes);
     }

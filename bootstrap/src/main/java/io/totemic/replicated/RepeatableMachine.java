@@ -7,8 +7,8 @@ package io.totemic.replicated;
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
 import io.totemic.inspection.Content;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.replicated.core.ByteSource;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -136,6 +136,16 @@ final class RepeatableMachine<S, C, R>
             @Override
             public long estimatedBytes(final Remembered<S, R> remembered) {
                 return wrapped.estimatedBytes(remembered.state());
+            }
+
+            @Override
+            public long heapBytes(final Remembered<S, R> remembered) {
+                return wrapped.heapBytes(remembered.state());
+            }
+
+            @Override
+            public boolean needsArray() {
+                return wrapped.needsArray();
             }
 
             @Override

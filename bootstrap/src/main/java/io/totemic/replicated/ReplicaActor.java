@@ -86,6 +86,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final boolean needsPrimary;
 
     private final Admission<S, C, R> admission;
+    private final ReplicaMemory<S> memory;
     private final Snapshots<S> snapshots;
     private final LocalState<S, C, R> local;
 
@@ -109,6 +110,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
             final Usage usage,
+            final ReplicaMemory<S> memory,
             final LogReplay.Loaded<S> loaded) {
         super(context);
         this.timers = timers;
@@ -119,6 +121,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.settings = settings;
         this.resources = resources;
         this.watchdog = watchdog;
+        this.memory = memory;
         line = new GroupLine<>(context, group, watchdog, usage, settings.windowBytes());
         final Replicas replicas = resources.replicas();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
@@ -150,7 +153,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         loaded == null ? null : loaded.recovered(),
                         loaded == null ? new LogTail(settings.chunkBytes()) : loaded.tail()));
         report = new ReplicaReport(group.name(), core, reasons, resources);
-        log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, loaded.path());
+        log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
         clients = new Clients<>(
                 loaded == null ? machine.initialState() : loaded.state(),
                 core.version().place());
@@ -159,12 +162,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         lives = new LifeNotes<>(self, timers, replicas.lives(), group.name(), ticks.life);
         snapshots = new Snapshots<>(
                 settings,
+                memory,
                 replicas.snapshotThreads().orElseGet(() -> context.getSystem()
                         .dispatchers()
                         .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
                 ticks.encoding,
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
-        local = new LocalState<>(machine, settings, clients, snapshots, report, log);
+        local = new LocalState<>(machine, settings, clients, snapshots, memory, report, log);
         handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
         admission = new Admission<>(self, settings, core, clients, this);
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
@@ -196,6 +200,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         watchdog.close();
         lives.close();
         user.close();
+        snapshots.drop();
+        memory.close();
         resources.close();
         handOver.complete();
         return this;
@@ -237,6 +243,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void end(final String reason) {
         ended = reason;
         watchdog.close();
+        snapshots.drop();
+        memory.close();
         resources.registration().sickNodes(List.of());
         admission.end(ended);
         resources.registration().status(false, reason);
@@ -402,6 +410,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final long stateBytes = snapshots.estimatedBytes(local.state());
         if (stateBytes > 0) {
             core.onStateBytes(stateBytes);
+        }
+        if (ended.isEmpty()) {
+            local.account(core, effects);
+            effects.drainTo(effect -> effect.applyTo(this));
         }
         if (!local.isFull()) {
             line.acknowledge();

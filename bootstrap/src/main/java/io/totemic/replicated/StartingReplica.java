@@ -34,7 +34,9 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.storage.HeavyWork;
 import io.totemic.storage.LifeStore;
+import io.totemic.storage.RecordFile;
 import io.totemic.storage.RecordFiles;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -100,6 +102,7 @@ final class StartingReplica<S, C, R> {
     private final Usage usage;
     private final Resources resources;
     private final Absences absences;
+    private final ReplicaMemory<S> memory;
     private Watchdog watchdog;
     private LogReplay.Loaded<S> loaded;
     private String refusal;
@@ -128,6 +131,7 @@ final class StartingReplica<S, C, R> {
                 replicas.register(group, context.messageAdapter(Replicas.Command.class, OfNode::new)),
                 settings.isDurable() ? replicas.files().take(group) : null);
         final ActorSystem<?> system = context.getSystem();
+        memory = new ReplicaMemory<>(replicas.headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);
         // The replica keeps that time itself, unless it is blocked.
         resources.registration().onDeparture(giveUp -> system.scheduler()
@@ -170,15 +174,24 @@ final class StartingReplica<S, C, R> {
                         turn.isFirst()
                                 ? "it is reading its file"
                                 : "it reads its file when the previous replica on this node has ended");
+        // Even a streamed file needs a turn: its snapshot may be far larger than the state at the end of its log.
+        final HeavyWork.Permit permit = memory.permit();
         context.pipeToSelf(
-                turn.submit(file -> new LogReplay<>(group, machine, settings)
-                        .read(
-                                file,
-                                node.self(),
-                                resources.replicas().lives().load(group),
-                                resources.replicas().files().strayOf(group),
-                                turn.isFirst())),
+                turn.submit(file -> permit.ask(file.lengthBytes()), file -> read(file, permit)),
                 (found, failure) -> new FileRead<>(turn, found, failure));
+    }
+
+    private LogReplay.Loaded<S> read(final RecordFile file, final HeavyWork.Permit permit) {
+        try (permit) {
+            file.onProgress(permit::onProgress);
+            return new LogReplay<>(group, machine, settings)
+                    .read(
+                            file,
+                            node.self(),
+                            resources.replicas().lives().load(group),
+                            resources.replicas().files().strayOf(group),
+                            resources.turn().isFirst());
+        }
     }
 
     private void join() {
@@ -208,7 +221,7 @@ final class StartingReplica<S, C, R> {
                     .subscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status())));
             return Behaviors.withTimers(timers -> early.unstashAll(new ReplicaActor<>(
-                    context, timers, joined, resources, watchdog, machine, settings, usage, loaded)));
+                    context, timers, joined, resources, watchdog, machine, settings, usage, memory, takeLoaded())));
         }
         if (message instanceof FileRead<S, C, R> read) {
             return read.turn().equals(resources.turn()) && !isSecond ? onFileRead(read) : Behaviors.same();
@@ -251,9 +264,17 @@ final class StartingReplica<S, C, R> {
         return Behaviors.same();
     }
 
+    /** Callbacks keep this object alive, and must not keep the state of the start with it. */
+    private LogReplay.Loaded<S> takeLoaded() {
+        final LogReplay.Loaded<S> taken = loaded;
+        loaded = null;
+        return taken;
+    }
+
     private Behavior<Command<S, C, R>> onFileRead(final FileRead<S, C, R> read) {
         if (read.failure() == null) {
             loaded = read.loaded();
+            memory.onStateBytes(loaded.fileBytes());
             join();
             return Behaviors.same();
         }

@@ -5,17 +5,17 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
-import io.totemic.PayloadCodec;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
 import io.totemic.storage.RecordFiles;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -45,7 +45,10 @@ final class StateLog<S> {
 
     private static final String SUPERSEDED = ".superseded";
 
-    /** Beyond this, a snapshot is written instead of the entries that wait. */
+    /** About the memory that a waiting entry needs beside its bytes. */
+    private static final int ENTRY_BYTES = 24;
+
+    /** Beyond this, or if the node is short of memory, a snapshot is written instead of the entries that wait. */
     private static final int WAITING_BYTES_MAX = 64 * 1024 * 1024;
 
     /** The state of this version is on disk, in a file with a snapshot of that length. */
@@ -55,10 +58,12 @@ final class StateLog<S> {
     private final String group;
     private final NodeId node;
     private final String path;
-    private final PayloadCodec<S> states;
+    private final ReplicaMemory<S> memory;
     private final long logBytes;
     private final long stagger;
-    private ByteArrayOutputStream waiting = new ByteArrayOutputStream();
+    private List<byte[]> waiting = new ArrayList<>();
+    private long waitingBytes;
+    private long underWayBytes;
     private Version version;
     private int replicas;
     private ReplicaSet set = ReplicaSet.NONE;
@@ -73,12 +78,13 @@ final class StateLog<S> {
             final RecordFiles.Turn turn,
             final ByteGroup group,
             final ReplicationSettings<S, ?> settings,
+            final ReplicaMemory<S> memory,
             final String path) {
         this.turn = turn;
         this.group = group.name();
         node = group.self().node();
         this.path = path;
-        states = settings.states();
+        this.memory = memory;
         logBytes = settings.logBytes();
         stagger = node.unsigned() % STAGGERS;
     }
@@ -99,10 +105,14 @@ final class StateLog<S> {
             return;
         }
         final byte[] bytes = entry.encode();
-        waiting.writeBytes(bytes);
+        waiting.add(bytes);
+        waitingBytes += ENTRY_BYTES + bytes.length;
+        memory.unwritten.set(underWayBytes + waitingBytes);
         entryBytes += bytes.length;
         final long leastBytes = Math.max(logBytes, snapshotBytes);
-        if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger || waiting.size() > WAITING_BYTES_MAX) {
+        if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger
+                || waitingBytes > WAITING_BYTES_MAX
+                || memory.unwritten.isTooLong()) {
             startOver();
         }
     }
@@ -132,7 +142,9 @@ final class StateLog<S> {
     /** The next write must be a snapshot: the state does not follow from the file and the entries since. */
     void startOver() {
         isSnapshotDue = true;
-        waiting = new ByteArrayOutputStream();
+        waiting = new ArrayList<>();
+        waitingBytes = 0;
+        memory.unwritten.set(underWayBytes);
     }
 
     /** Whether there is something to write, and nothing to wait for. */
@@ -152,8 +164,10 @@ final class StateLog<S> {
     }
 
     private CompletionStage<Written> writeEntries(final Written written) {
-        final byte[] entries = waiting.toByteArray();
-        waiting = new ByteArrayOutputStream();
+        final List<byte[]> entries = waiting;
+        waiting = new ArrayList<>();
+        underWayBytes = waitingBytes;
+        waitingBytes = 0;
         return turn.submit(file -> {
             file.append(entries);
             return written;
@@ -164,16 +178,25 @@ final class StateLog<S> {
         isSnapshotDue = false;
         entryBytes = 0;
         final StateLabel label = StateLabel.of(ofState, replicas, node, set, group);
-        return turn.submit(file -> {
-            // States are immutable, so the replica continues meanwhile.
-            final byte[] snapshot = states.encode(state);
-            file.replace(label.format(), List.of(label.encode(), snapshot));
-            return new Written(ofState, snapshot.length);
+        // States are immutable, so the replica continues meanwhile.
+        final FrozenState frozen = memory.freeze(state, true);
+        return turn.submit(file -> frozen.awaitTurn(), file -> {
+            try (frozen) {
+                final ByteSource snapshot = frozen.encode();
+                final int length = snapshot.remainingBytes();
+                file.replace(label.format(), label.encode(), List.of(snapshot));
+                return new Written(ofState, length);
+            } catch (final FrozenState.GivenUp e) {
+                throw e.getCause();
+            }
         });
     }
 
     void onWritten(final Written written) {
         snapshotBytes = written.snapshotBytes();
+        memory.onStateBytes(snapshotBytes + entryBytes);
+        underWayBytes = 0;
+        memory.unwritten.set(waitingBytes);
         isBusy = false;
         if (!trouble.isEmpty()) {
             trouble = "";
@@ -183,6 +206,7 @@ final class StateLog<S> {
 
     /** Nothing is written until {@link #resume}. */
     void onFailed(final IOException failure) {
+        underWayBytes = 0;
         final String now = path + " cannot be written: " + failure;
         if (!now.equals(trouble)) {
             trouble = now;

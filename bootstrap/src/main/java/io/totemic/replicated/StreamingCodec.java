@@ -6,7 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
-import io.totemic.replicated.core.ByteSource;
+import io.totemic.protocol.ByteSource;
 
 /** A codec that needs no array with all bytes of a state. */
 @InternalApi
@@ -20,6 +20,16 @@ public interface StreamingCodec<S> extends PayloadCodec<S> {
 
     /** About the length of the encoded state; 0 if that is not known at once. */
     long estimatedBytes(S state);
+
+    /** About the memory that the state takes; 0 if that is not known at once. */
+    default long heapBytes(final S state) {
+        return estimatedBytes(state);
+    }
+
+    /** Whether all bytes go through one array after all. */
+    default boolean needsArray() {
+        return false;
+    }
 
     @Override
     default byte[] encode(final S state) {
@@ -50,6 +60,11 @@ public interface StreamingCodec<S> extends PayloadCodec<S> {
             @Override
             public long estimatedBytes(final S state) {
                 return 0;
+            }
+
+            @Override
+            public boolean needsArray() {
+                return true;
             }
         };
     }

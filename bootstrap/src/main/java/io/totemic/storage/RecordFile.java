@@ -5,16 +5,21 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.ByteSource;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.zip.CRC32C;
 
 /**
  * A file that grows record by record, and can be replaced as a whole. What a method has written survives a power
  * failure when it returns. Each record is synced before the next is written, so only the last one can be torn.
  *
- * <p>Its methods block, and must be called one at a time.
+ * <p>Records pass through in pieces, so memory does not grow with their length. The methods block, and must be called
+ * one at a time.
  */
 @InternalApi
 public final class RecordFile {
@@ -38,6 +43,11 @@ public final class RecordFile {
      */
     public record Found(RecordFile.Condition condition, String detail) {}
 
+    /** Writes the records that follow the first one. */
+    private interface FurtherRecords {
+        void write() throws IOException;
+    }
+
     /** With which a file is kept that could not be trusted. */
     public static final String DAMAGED_ENDING = ".damaged";
 
@@ -55,23 +65,39 @@ public final class RecordFile {
     /** Under which the present file is kept when it is replaced; empty if it is not. */
     private String keptEnding = "";
 
+    private Runnable onProgress = () -> {};
+
     /** Refers to this file without opening it. */
     public RecordFile(final Disk disk, final String name) {
         this.disk = disk;
         this.name = name;
     }
 
+    /** Sets what runs after each piece that is read or written. */
+    public void onProgress(final Runnable listener) {
+        onProgress = listener;
+    }
+
+    /** The length of the file; 0 if there is none, or if it cannot be opened. */
+    public long lengthBytes() {
+        try (Disk.File existing = disk.exists(name) ? disk.open(name) : null) {
+            return existing == null ? 0 : existing.sizeBytes();
+        } catch (final IOException reportedByRead) {
+            return 0;
+        }
+    }
+
     /**
-     * Passes on the records up to the first that is not intact. Changes nothing.
+     * Passes on the records up to the first that is not intact, each as one array. Changes nothing.
      *
      * @throws IllegalStateException if the file has the format of a later build
      */
     public Found read(final Consumer<byte[]> records) {
-        return readWithFormat((content, number) -> records.accept(content));
+        return readInPieces((content, number) -> records.accept(content.takeRest()));
     }
 
-    /** Like {@link #read}, and passes the number of the file's format with each record. */
-    public Found readWithFormat(final ObjIntConsumer<byte[]> records) {
+    /** Like {@link #read}, with the number of the file's format. A record can be read only during its call. */
+    public Found readInPieces(final ObjIntConsumer<ByteSource> records) {
         Found found;
         try {
             found = disk.exists(name) ? readExisting(records) : new Found(Condition.ABSENT, "");
@@ -82,9 +108,9 @@ public final class RecordFile {
         return found;
     }
 
-    private Found readExisting(final ObjIntConsumer<byte[]> records) throws IOException {
+    private Found readExisting(final ObjIntConsumer<ByteSource> records) throws IOException {
         try (Disk.File existing = disk.open(name)) {
-            return RecordReader.read(existing, disk.sectorBytes(), records);
+            return RecordReader.read(existing, disk.sectorBytes(), onProgress, records);
         }
     }
 
@@ -93,14 +119,21 @@ public final class RecordFile {
      * here or in an earlier process, the kernel may show bytes that it will never write.
      */
     public void append(final byte[] content) throws IOException {
-        final long neededBytes = endOffset + content.length + 2 * RecordFormat.HEADER_BYTES;
+        append(List.of(content));
+    }
+
+    /** Adds one record that consists of these parts. */
+    public void append(final List<byte[]> parts) throws IOException {
+        final int length =
+                Math.toIntExact(parts.stream().mapToLong(part -> part.length).sum());
+        final long neededBytes = endOffset + length + 2 * RecordFormat.HEADER_BYTES;
         if (neededBytes > sizeBytes) {
             growTo(neededBytes);
             file.sync();
         }
-        write(content);
+        write(ByteSource.of(length, parts.iterator()::next));
         // In advance, so that the next record of this length needs no second sync.
-        final long aheadBytes = Math.min(content.length, AHEAD_MAX_BYTES);
+        final long aheadBytes = Math.min(length, AHEAD_MAX_BYTES);
         if (neededBytes + 2 * aheadBytes > sizeBytes) {
             growTo(neededBytes + 2 * aheadBytes + GROWTH_BYTES);
         }
@@ -119,12 +152,60 @@ public final class RecordFile {
 
     /** The same in this format, 1 or 2. */
     public void replace(final int number, final List<byte[]> records) throws IOException {
+        replace(
+                number,
+                records.get(0),
+                records.stream().skip(1).map(ByteSource::of).toList());
+    }
+
+    /** The same with further records that are made while they are written. */
+    public void replace(final int number, final byte[] first, final List<ByteSource> further) throws IOException {
+        final long furtherBytes = further.stream()
+                .mapToLong(record -> RecordFormat.HEADER_BYTES + (long) record.remainingBytes())
+                .sum();
+        replace(RecordFormat.of(number, first, furtherBytes), first, () -> {
+            for (final ByteSource record : further) {
+                write(record);
+            }
+        });
+    }
+
+    /** Replaces the file in one step by one in this format with another first record. Fails if it is damaged. */
+    public void replaceFirst(final int number, final byte[] first) throws IOException {
+        final AtomicLong furtherBytes = new AtomicLong();
+        readFurther(record -> furtherBytes.addAndGet(RecordFormat.HEADER_BYTES + (long) record.remainingBytes()));
+        replace(
+                RecordFormat.of(number, first, furtherBytes.get()),
+                first,
+                () -> readFurther(record -> {
+                    try {
+                        write(record);
+                    } catch (final IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }));
+    }
+
+    private void readFurther(final Consumer<ByteSource> records) throws IOException {
+        final AtomicLong count = new AtomicLong();
+        final Found found = readExisting((record, number) -> {
+            if (count.incrementAndGet() > 1) {
+                records.accept(record);
+            }
+        });
+        if (found.condition() == Condition.DAMAGED) {
+            throw new IOException(this + " is damaged: " + found.detail());
+        }
+    }
+
+    private void replace(final RecordFormat newFormat, final byte[] first, final FurtherRecords further)
+            throws IOException {
         close();
         final String next = name + ".next";
         file = disk.open(next);
         try {
-            fill(number, records);
-        } catch (final IOException e) {
+            fill(newFormat, first, further);
+        } catch (final IOException | RuntimeException e) {
             // If the volume is full, the node's other files need the space.
             file.truncate(0);
             throw e;
@@ -157,27 +238,42 @@ public final class RecordFile {
     }
 
     private void growTo(final long lengthBytes) throws IOException {
-        file.write(sizeBytes, new byte[Math.toIntExact(lengthBytes - sizeBytes)]);
-        sizeBytes = lengthBytes;
+        while (sizeBytes < lengthBytes) {
+            final int length = (int) Math.min(RecordFormat.PIECE_BYTES, lengthBytes - sizeBytes);
+            file.write(sizeBytes, new byte[length]);
+            sizeBytes += length;
+        }
     }
 
-    private void fill(final int number, final List<byte[]> records) throws IOException {
+    private void fill(final RecordFormat newFormat, final byte[] first, final FurtherRecords further)
+            throws IOException {
         file.truncate(0);
-        format = RecordFormat.of(number, records);
+        format = newFormat;
         file.write(0, format.fileHeader());
         endOffset = RecordFormat.FILE_HEADER_BYTES;
-        for (final byte[] content : records) {
-            write(content);
-        }
+        write(ByteSource.of(first));
+        further.write();
         sizeBytes = endOffset;
         growTo(endOffset + RecordFormat.HEADER_BYTES);
         file.sync();
     }
 
-    private void write(final byte[] content) throws IOException {
-        file.write(endOffset, format.header(endOffset, content));
-        file.write(endOffset + RecordFormat.HEADER_BYTES, content);
-        endOffset += RecordFormat.HEADER_BYTES + (long) content.length;
+    /** The header is written as soon as the checksum is known, which is before the last piece. */
+    private void write(final ByteSource content) throws IOException {
+        final int length = content.remainingBytes();
+        final CRC32C checksum = new CRC32C();
+        long offset = endOffset + RecordFormat.HEADER_BYTES;
+        do {
+            final byte[] piece = content.takeUpTo(RecordFormat.PIECE_BYTES);
+            checksum.update(piece);
+            if (content.remainingBytes() == 0) {
+                file.write(endOffset, format.header(endOffset, length, checksum));
+            }
+            file.write(offset, piece);
+            offset += piece.length;
+            onProgress.run();
+        } while (content.remainingBytes() > 0);
+        endOffset = offset;
     }
 
     /** Closes the file if it is open. */

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** The record files of a node, each of which has one user at a time. Safe from any thread. */
 @InternalApi
@@ -49,18 +51,31 @@ public final class RecordFiles {
         }
 
         /** Runs a task after those before it. The stage fails with what the task throws. */
-        public synchronized <T> CompletionStage<T> submit(final Task<T> task) {
+        public <T> CompletionStage<T> submit(final Task<T> task) {
+            return submit(file -> CompletableFuture.completedFuture(file), task);
+        }
+
+        /** The same for a task that first waits, without a thread, for the stage that {@code ask} returns. */
+        public synchronized <T> CompletionStage<T> submit(
+                final Function<RecordFile, CompletableFuture<?>> ask, final Task<T> task) {
             final CompletableFuture<T> result = new CompletableFuture<>();
-            idle = idle.thenApplyAsync(
+            final Executor threads = runnable -> disk.join().execute(runnable);
+            final Function<RecordFile, RecordFile> run = file -> {
+                try {
+                    result.complete(task.run(file));
+                } catch (final IOException | RuntimeException | Error e) {
+                    result.completeExceptionally(e);
+                }
+                return file;
+            };
+            idle = idle.thenComposeAsync(
                     file -> {
-                        try {
-                            result.complete(task.run(file));
-                        } catch (final IOException | RuntimeException | Error e) {
-                            result.completeExceptionally(e);
-                        }
-                        return file;
+                        final CompletableFuture<?> allowed = ask.apply(file);
+                        return allowed.isDone()
+                                ? CompletableFuture.completedFuture(run.apply(file))
+                                : allowed.thenApplyAsync(now -> run.apply(file), threads);
                     },
-                    runnable -> disk.join().execute(runnable));
+                    threads);
             return result;
         }
 

@@ -6,9 +6,9 @@ package io.totemic.storage;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 
 /**
  * The bytes of a {@link RecordFile}. Big-endian; checksums are CRC-32C.
@@ -33,18 +33,19 @@ record RecordFormat(int number, long syncedBytes, int salt) {
     static final int FILE_HEADER_BYTES = 28;
     static final int HEADER_BYTES = 16;
 
+    /** A longer record is read and written in pieces of this length. */
+    static final int PIECE_BYTES = 256 * 1024;
+
     /** Returned instead of a length. */
     static final int NO_RECORD = -1;
 
     private static final long MAGIC = 0x544F_5445_4D4C_4F47L;
     private static final int MARK = 0xD752_4543;
 
-    /** For a file that begins with these records. */
-    static RecordFormat of(final int number, final List<byte[]> records) {
-        final long bytes = records.stream()
-                .mapToLong(record -> HEADER_BYTES + (long) record.length)
-                .sum();
-        return new RecordFormat(number, FILE_HEADER_BYTES + bytes, checksum(records.get(0)));
+    /** For a file that begins with this record, and then has so many bytes of further records with their headers. */
+    static RecordFormat of(final int number, final byte[] first, final long furtherBytes) {
+        return new RecordFormat(
+                number, furtherBytes + FILE_HEADER_BYTES + HEADER_BYTES + first.length, checksum(first));
     }
 
     /** Reads the header of a file; empty if it is damaged. */
@@ -69,14 +70,14 @@ record RecordFormat(int number, long syncedBytes, int salt) {
                 .array();
     }
 
-    /** The header of a record with this content, at this offset of the file. */
-    byte[] header(final long offset, final byte[] content) {
-        final int ofContent = checksum(content);
+    /** The header of a record whose content has this length and this checksum, at this offset of the file. */
+    byte[] header(final long offset, final int length, final Checksum content) {
+        final int ofContent = (int) content.getValue();
         return ByteBuffer.allocate(HEADER_BYTES)
                 .putInt(MARK)
-                .putInt(content.length)
+                .putInt(length)
                 .putInt(ofContent)
-                .putInt(headerChecksum(offset, content.length, ofContent))
+                .putInt(headerChecksum(offset, length, ofContent))
                 .array();
     }
 

@@ -4,21 +4,37 @@
  */
 package io.totemic.storage;
 
+import io.totemic.protocol.ByteSource;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
+import java.util.zip.CRC32C;
 
 /** Reads the records of a file up to the first that is not intact, and tells a torn write from damage. */
 final class RecordReader {
+
+    /** Carries a failure of the disk through a codec, whose own failures mean something else. */
+    private static final class ReadFailure extends UncheckedIOException {
+        private static final long serialVersionUID = 1L;
+
+        private ReadFailure(final IOException cause) {
+            super(cause);
+        }
+    }
 
     private final Disk.File file;
     private final RecordFormat format;
     private final long sizeBytes;
     private final int sectorBytes;
+    private final Runnable onProgress;
     private long offset = RecordFormat.FILE_HEADER_BYTES;
 
-    private RecordReader(final Disk.File file, final RecordFormat format, final int sectorBytes) throws IOException {
+    private RecordReader(
+            final Disk.File file, final RecordFormat format, final int sectorBytes, final Runnable onProgress)
+            throws IOException {
+        this.onProgress = onProgress;
         this.sectorBytes = sectorBytes;
         this.file = file;
         this.format = format;
@@ -26,7 +42,11 @@ final class RecordReader {
     }
 
     /** See {@link RecordFile#read}. */
-    static RecordFile.Found read(final Disk.File file, final int sectorBytes, final ObjIntConsumer<byte[]> records)
+    static RecordFile.Found read(
+            final Disk.File file,
+            final int sectorBytes,
+            final Runnable onProgress,
+            final ObjIntConsumer<ByteSource> records)
             throws IOException {
         final RecordFormat format = file.sizeBytes() < RecordFormat.FILE_HEADER_BYTES
                 ? null
@@ -39,7 +59,7 @@ final class RecordReader {
             throw new IllegalStateException("its format is " + format.number() + ", must be at most "
                     + RecordFormat.LATEST + "; a later build has written it");
         }
-        final RecordReader reader = new RecordReader(file, format, sectorBytes);
+        final RecordReader reader = new RecordReader(file, format, sectorBytes, onProgress);
         final RecordFile.Condition condition = reader.readRecords(records);
         return new RecordFile.Found(
                 condition,
@@ -49,10 +69,15 @@ final class RecordReader {
     }
 
     /** Passes on the intact records, and says what follows them. */
-    private RecordFile.Condition readRecords(final ObjIntConsumer<byte[]> records) throws IOException {
-        for (byte[] content = next(); content != null; content = next()) {
-            records.accept(content, format.number());
-            offset += RecordFormat.HEADER_BYTES + (long) content.length;
+    private RecordFile.Condition readRecords(final ObjIntConsumer<ByteSource> records) throws IOException {
+        try {
+            for (ByteSource content = next(); content != null; content = next()) {
+                final long length = content.remainingBytes();
+                records.accept(content, format.number());
+                offset += RecordFormat.HEADER_BYTES + length;
+            }
+        } catch (final ReadFailure failure) {
+            throw failure.getCause();
         }
         if (offset < format.syncedBytes() || (format.number() > RecordFormat.FIRST && !canBeTorn())) {
             return RecordFile.Condition.DAMAGED;
@@ -86,8 +111,8 @@ final class RecordReader {
         return false;
     }
 
-    /** Null if there is no intact record. */
-    private byte[] next() throws IOException {
+    /** Null if there is no intact record. A long one is read twice, so that no codec sees unchecked bytes. */
+    private ByteSource next() throws IOException {
         final long contentOffset = offset + RecordFormat.HEADER_BYTES;
         if (contentOffset > sizeBytes) {
             return null;
@@ -97,7 +122,59 @@ final class RecordReader {
         if (length == RecordFormat.NO_RECORD || length > sizeBytes - contentOffset) {
             return null;
         }
-        final byte[] content = file.read(contentOffset, length);
-        return Arrays.equals(header, format.header(offset, content)) ? content : null;
+        final Pieces checked = new Pieces(header, length);
+        byte[] piece = checked.read();
+        while (!checked.isOver()) {
+            piece = checked.read();
+        }
+        if (!checked.matchesHeader()) {
+            return null;
+        }
+        return piece.length == length
+                ? ByteSource.of(piece)
+                : ByteSource.of(length, new Pieces(header, length)::readAgain);
+    }
+
+    /** One pass over the content of the record at the current offset. */
+    private final class Pieces {
+        private final CRC32C checksum = new CRC32C();
+        private final byte[] header;
+        private final int length;
+        private int readBytes;
+
+        private Pieces(final byte[] header, final int length) {
+            this.header = header;
+            this.length = length;
+        }
+
+        private byte[] read() throws IOException {
+            final byte[] piece = file.read(
+                    offset + RecordFormat.HEADER_BYTES + readBytes,
+                    Math.min(RecordFormat.PIECE_BYTES, length - readBytes));
+            checksum.update(piece);
+            readBytes += piece.length;
+            onProgress.run();
+            return piece;
+        }
+
+        private byte[] readAgain() {
+            try {
+                final byte[] piece = read();
+                if (isOver() && !matchesHeader()) {
+                    throw new IOException("the record at byte " + offset + " has changed while it was read");
+                }
+                return piece;
+            } catch (final IOException e) {
+                throw new ReadFailure(e);
+            }
+        }
+
+        private boolean isOver() {
+            return readBytes == length;
+        }
+
+        private boolean matchesHeader() {
+            return Arrays.equals(header, format.header(offset, length, checksum));
+        }
     }
 }

@@ -5,8 +5,10 @@
 package io.totemic.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.protocol.ByteSource;
 import io.totemic.storage.RecordFile.Condition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +19,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +151,53 @@ final class RecordFileTest {
         Arrays.fill(content, 49, content.length, (byte) 0);
 
         assertThat(read(content).condition()).isEqualTo(Condition.DAMAGED);
+    }
+
+    @Test
+    void shouldPassALongRecordThroughInPieces() throws IOException {
+        final byte[] content = new byte[5 * RecordFormat.PIECE_BYTES + 3];
+        new Random(1).nextBytes(content);
+        final RecordFile file = file();
+        final AtomicInteger pieces = new AtomicInteger();
+        file.onProgress(pieces::incrementAndGet);
+        file.replace(1, bytes("label"), List.of(ByteSource.of(content)));
+        file.append(List.of(Arrays.copyOf(content, 7), Arrays.copyOfRange(content, 7, content.length)));
+        assertThat(pieces).hasValue(1 + 6 + 6);
+        file.replaceFirst(2, bytes("another label"));
+        file.close();
+
+        final List<byte[]> found = new ArrayList<>();
+        assertThat(file().read(found::add).condition()).isEqualTo(Condition.INTACT);
+        assertThat(found).containsExactly(bytes("another label"), content, content);
+    }
+
+    @Test
+    void shouldPassOnNoPieceOfALongRecordThatIsDamagedAtItsEnd() throws IOException {
+        final RecordFile file = file();
+        file.replace(List.of(bytes("label"), new byte[3 * RecordFormat.PIECE_BYTES]));
+        file.close();
+        final byte[] damaged = onDisk();
+        damaged[damaged.length - RecordFormat.HEADER_BYTES - 1] ^= 1;
+
+        assertThat(read(damaged).condition()).isEqualTo(Condition.DAMAGED);
+        assertThat(records).containsExactly("label");
+        assertThatThrownBy(() -> file().replaceFirst(2, bytes("other"))).hasMessageContaining("is damaged");
+        assertThat(onDisk()).isEqualTo(damaged);
+    }
+
+    @Test
+    void shouldCallAFileDamagedThatFailsWhileACodecReadsIt() throws IOException {
+        final RecordFile file = file();
+        file.replace(List.of(new byte[3 * RecordFormat.PIECE_BYTES]));
+        file.close();
+
+        final RecordFile.Found found = file().readInPieces((record, format) -> {
+            assertThatCode(() -> Files.write(directory.resolve(NAME), new byte[100]))
+                    .doesNotThrowAnyException();
+            record.takeRest();
+        });
+
+        assertThat(found.condition()).isEqualTo(Condition.DAMAGED);
     }
 
     @Test

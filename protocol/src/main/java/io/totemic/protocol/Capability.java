@@ -89,7 +89,9 @@ public enum Capability {
     /** Maps spell their keys without the mapper settings of the application, and find all other spellings. */
     FIXED_KEYS(23),
     /** The holder of a lock of a table can go on to share it. */
-    LOCK_DOWNGRADES(24);
+    LOCK_DOWNGRADES(24),
+    /** A replica that has too little memory for the commands during a transfer tells the writers how much it has. */
+    PACED_TRANSFERS(26);
 
     private final int number;
 

@@ -17,6 +17,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.storage.Headroom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // completed on this thread, by callbacks that only record
 final class NodeActors {
+
+    /** The heap that a node believes to have. */
+    private static final long HEAP_BYTES = 1L << 30;
 
     private final SimulatedSystem system;
     private final SimulatedNode node;
@@ -78,6 +82,7 @@ final class NodeActors {
         final Replicas replicas = Replicas.of(node.lives(), configured);
         replicas.files().mount(node.replicaFiles());
         replicas.snapshotThreads(tasks::runBeside);
+        replicas.headroom(new Headroom(HEAP_BYTES));
         tasks.own(node, replicas);
         if (hasOwnSystem) {
             own = system.create("node-" + self, new Totemic.Setup(self, doors, node.terminated(), replicas));

@@ -40,7 +40,10 @@ final class SimulatedDirectory {
 
     /** A file as programs see it, and as it is on the medium. */
     private static final class Content {
+        /** Zeros beyond the length. It grows ahead of that, or a file written in pieces would be copied for each. */
         private byte[] cached = new byte[0];
+
+        private int lengthBytes;
         private byte[] synced = new byte[0];
         private final BitSet dirtySectors = new BitSet();
 
@@ -49,10 +52,16 @@ final class SimulatedDirectory {
 
         private void write(final int offset, final byte[] bytes) {
             if (offset + bytes.length > cached.length) {
-                cached = Arrays.copyOf(cached, offset + bytes.length);
+                cached = Arrays.copyOf(cached, Math.max(offset + bytes.length, cached.length + cached.length / 2));
             }
+            lengthBytes = Math.max(lengthBytes, offset + bytes.length);
             System.arraycopy(bytes, 0, cached, offset, bytes.length);
             dirtySectors.set(offset / SECTOR_BYTES, (offset + bytes.length) / SECTOR_BYTES + 1);
+        }
+
+        private void setCached(final byte[] bytes) {
+            cached = bytes;
+            lengthBytes = bytes.length;
         }
 
         private void writeBack(final int sizeBytes, final BooleanSupplier isWritten) {
@@ -60,7 +69,7 @@ final class SimulatedDirectory {
                 synced = Arrays.copyOf(synced, sizeBytes);
             }
             dirtySectors.stream().map(sector -> sector * SECTOR_BYTES).forEach(offset -> {
-                final int length = Math.min(SECTOR_BYTES, Math.min(sizeBytes, cached.length) - offset);
+                final int length = Math.min(SECTOR_BYTES, Math.min(sizeBytes, lengthBytes) - offset);
                 if (length > 0 && isWritten.getAsBoolean()) {
                     System.arraycopy(cached, offset, synced, offset, length);
                 }
@@ -84,14 +93,14 @@ final class SimulatedDirectory {
     /** The files as programs see them. */
     SortedMap<String, byte[]> copy() {
         final TreeMap<String, byte[]> copy = new TreeMap<>();
-        names.forEach((name, content) -> copy.put(name, content.cached.clone()));
+        names.forEach((name, content) -> copy.put(name, Arrays.copyOf(content.cached, content.lengthBytes)));
         return copy;
     }
 
     /** Adds a file that is wholly on the medium. */
     void put(final String name, final byte[] bytes) {
         final Content content = new Content();
-        content.cached = bytes.clone();
+        content.setCached(bytes.clone());
         content.synced = bytes.clone();
         names.put(name, content);
         syncedNames.put(name, content);
@@ -105,7 +114,7 @@ final class SimulatedDirectory {
     /** Inverts a byte of each file, but none of the last append: nobody could tell that from a torn write. */
     void damage() {
         for (final Content content : names.values()) {
-            final int bytes = Math.min(content.settledBytes, Math.min(content.synced.length, content.cached.length));
+            final int bytes = Math.min(content.settledBytes, Math.min(content.synced.length, content.lengthBytes));
             if (bytes > 0) {
                 final int offset = scheduling.random().nextInt(bytes);
                 content.synced[offset] = (byte) ~content.synced[offset];
@@ -121,9 +130,9 @@ final class SimulatedDirectory {
         for (final Content content : names.values()) {
             final int keptOfFour = random.nextInt(5);
             content.writeBack(
-                    random.nextBoolean() ? content.cached.length : content.synced.length,
+                    random.nextBoolean() ? content.lengthBytes : content.synced.length,
                     () -> random.nextInt(4) < keptOfFour);
-            content.cached = content.synced.clone();
+            content.setCached(content.synced.clone());
         }
     }
 
@@ -217,7 +226,7 @@ final class SimulatedDirectory {
 
         @Override
         public long sizeBytes() {
-            return content.cached.length;
+            return content.lengthBytes;
         }
 
         @Override
@@ -234,7 +243,7 @@ final class SimulatedDirectory {
         @Override
         public void truncate(final long sizeBytes) throws IOException {
             access.operate();
-            content.cached = Arrays.copyOf(content.cached, (int) Math.min(sizeBytes, content.cached.length));
+            content.setCached(Arrays.copyOf(content.cached, (int) Math.min(sizeBytes, content.lengthBytes)));
         }
 
         @Override
@@ -246,8 +255,8 @@ final class SimulatedDirectory {
             }
             // The first sector is a header, which each append changes.
             final int firstDirty = content.dirtySectors.nextSetBit(1);
-            content.settledBytes = firstDirty > 1 ? firstDirty * SECTOR_BYTES : content.cached.length;
-            content.writeBack(content.cached.length, () -> true);
+            content.settledBytes = firstDirty > 1 ? firstDirty * SECTOR_BYTES : content.lengthBytes;
+            content.writeBack(content.lengthBytes, () -> true);
         }
 
         @Override

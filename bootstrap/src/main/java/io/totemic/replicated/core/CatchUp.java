@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.GroupMember;
 import java.util.Comparator;
@@ -32,6 +33,7 @@ final class CatchUp {
 
     // Of the current round, or null.
     private SnapshotTransfer transfer;
+    private long sentBytesAtBegin;
     private ByteSource unsentTail;
     private LogTail.Received replayed;
 
@@ -59,8 +61,20 @@ final class CatchUp {
     }
 
     /** See {@link Pacing}. */
-    boolean allowsRequests() {
-        return transfer == null || pacing.allowsRequests(transfer.deliveredShare());
+    boolean allowsRequests(final int members) {
+        return transfer == null
+                || pacing.allowsRequests(transfer.deliveredShare(), members * (outbox.sentBytes() - sentBytesAtBegin));
+    }
+
+    /** A receiver has room for only so many bytes of requests. */
+    void onOutrun(final long roomBytes) {
+        if (transfer != null) {
+            pacing.onOutrun(roomBytes);
+        }
+    }
+
+    long incomingBytes() {
+        return transfer == null ? 0 : transfer.keptBytes();
     }
 
     /** What this replica applies from here on may not become part of the next state. */
@@ -96,6 +110,7 @@ final class CatchUp {
     void begin(final Agreement agreement, final boolean isLacking, final Effects<ReplicaEffect> out) {
         transfer = new SnapshotTransfer(agreement.round(), agreement.source(), isLacking);
         pacing.onBegun();
+        sentBytesAtBegin = outbox.sentBytes();
         if (!agreement.source().equals(self)) {
             return;
         }

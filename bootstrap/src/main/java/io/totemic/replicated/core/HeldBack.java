@@ -12,6 +12,8 @@ import java.util.function.BiConsumer;
 /** Requests that were delivered, and wait for the state that they will be applied to. */
 final class HeldBack {
 
+    private static final int REQUEST_BYTES = 72;
+
     private record Held(GroupMember sender, Entry entry) {}
 
     private final List<Held> held = new ArrayList<>();
@@ -24,6 +26,11 @@ final class HeldBack {
 
     long bytes() {
         return bytes;
+    }
+
+    /** About the memory that the requests take. */
+    long heapBytes() {
+        return bytes + (long) REQUEST_BYTES * held.size();
     }
 
     /** Removes all requests, and passes them on in their order. */

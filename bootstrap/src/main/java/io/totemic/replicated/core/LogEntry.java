@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import java.nio.BufferUnderflowException;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * A step of a state machine as it is stored, and sent to a replica that has missed it. Big-endian:
@@ -92,42 +94,45 @@ public sealed interface LogEntry {
     /** The same for the rest of a buffer. */
     static List<LogEntry> decode(final ByteBuffer buffer) {
         final List<LogEntry> entries = new ArrayList<>();
-        try {
-            while (buffer.hasRemaining()) {
-                final byte kind = buffer.get();
-                entries.add(
-                        switch (kind) {
-                            case 1 -> new Executed(Version.decode(buffer), member(buffer), command(buffer));
-                            case 2 -> new Agreed(Version.decode(buffer), buffer.getInt(), members(buffer));
-                            default ->
-                                throw new IllegalArgumentException("an entry has kind " + kind + ", must have 1 or 2");
-                        });
-            }
-        } catch (final BufferUnderflowException e) {
-            throw new IllegalArgumentException("entry " + (entries.size() + 1) + " is longer than its record", e);
-        }
+        read(ByteSource.of(buffer), entries::add);
         return entries;
     }
 
-    private static GroupMember member(final ByteBuffer buffer) {
-        return new GroupMember(new NodeId(buffer.getInt()), buffer.getInt());
+    /** The same without a list: each entry is passed on before the next is read. */
+    static void read(final ByteSource bytes, final Consumer<LogEntry> entries) {
+        for (int number = 1; bytes.remainingBytes() > 0; number++) {
+            final LogEntry entry;
+            try {
+                entry = next(bytes);
+            } catch (final BufferUnderflowException e) {
+                throw new IllegalArgumentException("entry " + number + " is longer than its record", e);
+            }
+            entries.accept(entry);
+        }
     }
 
-    private static SortedSet<GroupMember> members(final ByteBuffer buffer) {
+    private static LogEntry next(final ByteSource bytes) {
+        final byte kind = bytes.take(1)[0];
+        return switch (kind) {
+            case 1 -> new Executed(version(bytes), member(bytes), bytes.take(bytes.takeInt()));
+            case 2 -> new Agreed(version(bytes), bytes.takeInt(), members(bytes));
+            default -> throw new IllegalArgumentException("an entry has kind " + kind + ", must have 1 or 2");
+        };
+    }
+
+    private static Version version(final ByteSource bytes) {
+        return Version.decode(ByteBuffer.wrap(bytes.take(Version.BYTES)));
+    }
+
+    private static GroupMember member(final ByteSource bytes) {
+        return new GroupMember(new NodeId(bytes.takeInt()), bytes.takeInt());
+    }
+
+    private static SortedSet<GroupMember> members(final ByteSource bytes) {
         final TreeSet<GroupMember> members = new TreeSet<>();
-        for (int left = buffer.getInt(); left > 0; left--) {
-            members.add(member(buffer));
+        for (int left = bytes.takeInt(); left > 0; left--) {
+            members.add(member(bytes));
         }
         return Collections.unmodifiableSortedSet(members);
-    }
-
-    private static byte[] command(final ByteBuffer buffer) {
-        final int length = buffer.getInt();
-        if (length < 0 || length > buffer.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        final byte[] command = new byte[length];
-        buffer.get(command);
-        return command;
     }
 }

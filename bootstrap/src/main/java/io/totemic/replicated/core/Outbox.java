@@ -25,6 +25,7 @@ final class Outbox {
     private final ArrayDeque<ReplicaMessage> protocol = new ArrayDeque<>();
     private final ArrayDeque<Entry> waiting = new ArrayDeque<>();
     private int waitingBytes;
+    private long sentBytes;
     private ReplicaMessage handedOver;
     private boolean isStale;
     private boolean isRefused;
@@ -63,6 +64,11 @@ final class Outbox {
             waiting.addFirst(entries.get(i));
             waitingBytes += entries.get(i).bytes();
         }
+    }
+
+    /** The length of all requests that were handed over, and not refused. */
+    long sentBytes() {
+        return sentBytes;
     }
 
     /** Discards what was to be sent in earlier rounds. */
@@ -111,6 +117,7 @@ final class Outbox {
             entries.add(entry);
         }
         waitingBytes -= bytes;
+        sentBytes += bytes;
         return new ReplicaMessage.Requests(entries);
     }
 
@@ -118,6 +125,7 @@ final class Outbox {
         if (!result.isAccepted()) {
             if (handedOver instanceof ReplicaMessage.Requests requests) {
                 putBack(requests.entries());
+                sentBytes -= requests.entries().stream().mapToInt(Entry::bytes).sum();
             } else if (!isStale) {
                 protocol.addFirst(handedOver);
             }

@@ -12,11 +12,13 @@ package io.totemic.replicated.core;
 final class Pacing {
 
     private final long heldBackBytesMax;
+    private long roomBytes;
     private long requestBytes;
     private boolean wasOutrun;
 
     Pacing(final long heldBackBytesMax) {
         this.heldBackBytesMax = heldBackBytesMax;
+        roomBytes = heldBackBytesMax;
     }
 
     void onBegun() {
@@ -28,6 +30,12 @@ final class Pacing {
         requestBytes += bytes;
     }
 
+    /** The receiver gives up earlier than the setting says, because its node is short of memory. */
+    void onOutrun(final long receiverBytes) {
+        wasOutrun = true;
+        roomBytes = Math.min(roomBytes, Math.max(0, receiverBytes));
+    }
+
     void onGivenUp() {
         wasOutrun |= requestBytes > heldBackBytesMax;
     }
@@ -35,10 +43,15 @@ final class Pacing {
     void onComplete() {
         requestBytes = 0;
         wasOutrun = false;
+        roomBytes = heldBackBytesMax;
     }
 
-    /** With this share of the transfer delivered. Half of the receiver's room is for requests that are under way. */
-    boolean allowsRequests(final double share) {
-        return !wasOutrun || requestBytes <= share * heldBackBytesMax / 2;
+    /**
+     * With this share of the transfer delivered. Half of the receiver's room is for requests that are under way.
+     *
+     * @param sentBytes what would be delivered in the end if each member had sent as much as this one
+     */
+    boolean allowsRequests(final double share, final long sentBytes) {
+        return !wasOutrun || (requestBytes <= share * roomBytes / 2 && sentBytes <= share * roomBytes);
     }
 }

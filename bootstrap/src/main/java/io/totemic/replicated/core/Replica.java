@@ -317,7 +317,7 @@ public final class Replica {
     }
 
     private void send(final Effects<ReplicaEffect> out) {
-        outbox.send(standing == Standing.SERVING && !isGathering && catchUp.allowsRequests(), out);
+        outbox.send(standing == Standing.SERVING && !isGathering && catchUp.allowsRequests(rounds.memberCount()), out);
     }
 
     /** Refuses the requests that wait for a state if none can come. */
@@ -412,6 +412,22 @@ public final class Replica {
     /** The encoded state would have about this length. */
     public void onStateBytes(final long stateBytes) {
         tail.onStateBytes(stateBytes);
+    }
+
+    /** The length of the chunks of a state that this replica has received so far. */
+    public long incomingBytes() {
+        return catchUp.incomingBytes();
+    }
+
+    /** About the memory of the commands that wait for a state. */
+    public long heldBackHeapBytes() {
+        return rounds.heldBackHeapBytes();
+    }
+
+    /** The node has no room for more of those commands. */
+    public void onShortOfMemory(final Effects<ReplicaEffect> out) {
+        rounds.onShortOfMemory();
+        send(out);
     }
 
     /** The next chunk of the snapshot that was taken for this round, and how many bytes follow it. */

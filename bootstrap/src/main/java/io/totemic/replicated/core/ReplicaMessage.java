@@ -62,6 +62,9 @@ public sealed interface ReplicaMessage {
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
     record Stored(Round round, long index) implements ReplicaMessage {}
 
+    /** The sender gives up the transfer of this round, because it can hold back only so many bytes of requests. */
+    record Outrun(Round round, long roomBytes) implements ReplicaMessage {}
+
     /** The sender is about to leave. Members leave in the order of these messages. */
     record Depart() implements ReplicaMessage {}
 
@@ -121,6 +124,7 @@ public sealed interface ReplicaMessage {
     default Guarantee guarantee() {
         final boolean decidesNothing = this instanceof Open
                 || this instanceof Stored
+                || this instanceof Outrun
                 || this instanceof Notice
                 || (this instanceof Chunk chunk && !chunk.isLast());
         return decidesNothing ? Guarantee.AGREED : Guarantee.SAFE;
@@ -168,6 +172,11 @@ public sealed interface ReplicaMessage {
         if (this instanceof Stored stored) {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
                     .putLong(stored.index)
+                    .array();
+        }
+        if (this instanceof Outrun outrun) {
+            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 20), outrun.round)
+                    .putLong(outrun.roomBytes)
                     .array();
         }
         if (this instanceof Depart) {
@@ -238,6 +247,7 @@ public sealed interface ReplicaMessage {
                 case 6 -> new Begin(getRound(buffer));
                 case 7 -> new Stored(getRound(buffer), buffer.getLong());
                 case 10 -> new Destroy(getRound(buffer));
+                case 20 -> new Outrun(getRound(buffer), buffer.getLong());
                 default -> NoticeCodec.decode(bytes[0], buffer);
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {

@@ -5,6 +5,7 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
@@ -280,6 +281,8 @@ final class Rounds {
             catchUp.onChunk(sender, chunk, out).ifPresent(content -> onTransferred(chunk.isTail(), content, out));
         } else if (message instanceof ReplicaMessage.Begin begin) {
             onBegin(begin, position, out);
+        } else if (message instanceof ReplicaMessage.Outrun outrun && isCurrent(outrun.round())) {
+            catchUp.onOutrun(outrun.roomBytes());
         }
     }
 
@@ -307,6 +310,23 @@ final class Rounds {
         held.add(sender, entry);
         if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.IN_FORCE && !hasAskedAgain) {
             hasAskedAgain = true;
+            open();
+        }
+    }
+
+    long heldBackHeapBytes() {
+        return held.heapBytes();
+    }
+
+    int memberCount() {
+        return members.size();
+    }
+
+    /** Writers of an older build would not slow down for this, and outrun each new transfer too. */
+    void onShortOfMemory() {
+        if (phase == Phase.IN_FORCE && !hasAskedAgain && ring.has(Capability.PACED_TRANSFERS)) {
+            hasAskedAgain = true;
+            outbox.add(new ReplicaMessage.Outrun(agreement.round(), held.bytes()));
             open();
         }
     }

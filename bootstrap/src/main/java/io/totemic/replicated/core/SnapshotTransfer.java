@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayDeque;
 
@@ -30,6 +31,11 @@ final class SnapshotTransfer {
 
     Round round() {
         return round;
+    }
+
+    /** The length of the chunks that this member keeps. */
+    long keptBytes() {
+        return isNeeded ? deliveredBytes : 0;
     }
 
     /** From 0 to 1. */

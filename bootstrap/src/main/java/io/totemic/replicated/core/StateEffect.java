@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.core;
 
+import io.totemic.protocol.ByteSource;
 import java.util.List;
 
 /** An effect on the state. While a snapshot is decoded, these wait in their order, and other effects overtake them. */

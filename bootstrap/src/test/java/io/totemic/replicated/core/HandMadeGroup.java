@@ -5,6 +5,7 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;

@@ -10,6 +10,7 @@ import io.totemic.replicated.core.StateLabel;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,14 +32,13 @@ record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, Strin
         final AtomicLong epoch = new AtomicLong();
         String problem;
         try {
-            final RecordFile.Found found = open(path).readWithFormat((record, format) -> {
+            final RecordFile.Found found = open(path).readInPieces((record, format) -> {
                 if (label.isEmpty()) {
-                    label.add(StateLabel.decode(record, format));
+                    label.add(StateLabel.decode(record.takeRest(), format));
                     epoch.set(label.get(0).version().epoch());
                 } else if (records.incrementAndGet() > 1) {
                     // The snapshot is followed by entries.
-                    LogEntry.decode(record)
-                            .forEach(entry -> epoch.set(entry.version().epoch()));
+                    LogEntry.read(record, entry -> epoch.set(entry.version().epoch()));
                 }
             });
             problem = found.condition() == RecordFile.Condition.DAMAGED ? "is damaged: " + found.detail() : "";
@@ -61,15 +61,12 @@ record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, Strin
     /** Replaces the file in one step by one with the same state, which belongs to no cluster and no node. */
     void adopt() throws IOException {
         final RecordFile file = open(path);
-        final List<byte[]> records = new ArrayList<>();
-        final RecordFile.Found found = file.read(records::add);
-        if (found.condition() == RecordFile.Condition.DAMAGED) {
-            throw new IOException(path + " is damaged: " + found.detail());
-        }
-        final StateLabel adopted = label.orElseThrow().adopted();
-        records.set(0, adopted.encode());
+        final StateLabel adopted =
+                label.orElseThrow(() -> new IOException(path + " " + problem)).adopted();
         try {
-            file.replace(adopted.format(), records);
+            file.replaceFirst(adopted.format(), adopted.encode());
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
         } finally {
             file.close();
         }

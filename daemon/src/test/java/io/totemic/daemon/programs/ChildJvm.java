@@ -56,7 +56,7 @@ final class ChildJvm implements AutoCloseable {
                 "-cp",
                 classPath + ":" + CLASS_PATH,
                 main));
-        command.addAll(1, flags);
+        command.addAll(command.indexOf("-cp"), flags);
         command.addAll(List.of(arguments));
         final Path output = Files.createTempFile(directory, main, ".out");
         return new ChildJvm(

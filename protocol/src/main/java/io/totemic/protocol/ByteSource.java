@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.replicated.core;
+package io.totemic.protocol;
 
+import io.totemic.annotation.InternalApi;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  * A known number of bytes that are read once, in order. They come in pieces, each of which is made when it is needed
  * and dropped when it has been read. So a large state passes through without an encoded copy of it.
  */
+@InternalApi
 public final class ByteSource {
 
     /** Given how many bytes remain, returns the next ones. */
@@ -31,6 +33,11 @@ public final class ByteSource {
         return of(bytes.length, () -> bytes);
     }
 
+    /** The rest of this buffer. */
+    public static ByteSource of(final ByteBuffer bytes) {
+        return new ByteSource(bytes.remaining(), remaining -> bytes);
+    }
+
     /** Pieces whose lengths add up to {@code totalBytes}. */
     public static ByteSource of(final int totalBytes, final Supplier<byte[]> pieces) {
         return new ByteSource(totalBytes, remaining -> ByteBuffer.wrap(pieces.get()));
@@ -41,6 +48,14 @@ public final class ByteSource {
         return new ByteSource(
                 Math.addExact(remainingBytes, others.remainingBytes),
                 remaining -> (remainingBytes > 0 ? this : others).takePiece(remaining));
+    }
+
+    /** The same bytes. {@code onPiece} runs before each piece is made. */
+    public ByteSource watchedBy(final Runnable onPiece) {
+        return new ByteSource(remainingBytes, remaining -> {
+            onPiece.run();
+            return takePiece(remaining);
+        });
     }
 
     /** How many bytes have not been taken. */
@@ -68,6 +83,11 @@ public final class ByteSource {
     /** Takes all bytes that remain. */
     public byte[] takeRest() {
         return take(remainingBytes);
+    }
+
+    /** Takes so many bytes, or all if fewer remain. */
+    public byte[] takeUpTo(final int length) {
+        return take(Math.min(length, remainingBytes));
     }
 
     /** Takes a big-endian number. */

@@ -1,0 +1,37 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.storage;
+
+import io.totemic.annotation.InternalApi;
+
+/**
+ * The memory that the replicas of a node need beside their states, to load, store and send them. Safe from any thread.
+ *
+ * <p>Source: {@code docs/decisions/0099-headroom.md}.
+ */
+@InternalApi
+public final class Headroom {
+
+    public final Backlogs backlogs;
+    public final StateCopies copies;
+    public final HeavyWork work;
+
+    /** For a node with this much heap. */
+    public Headroom(final long heapBytes) {
+        backlogs = new Backlogs(heapBytes / 10);
+        copies = new StateCopies(heapBytes / 3);
+        work = new HeavyWork(heapBytes / 16);
+    }
+
+    /** The bytes of commands that wait for a disk or for a snapshot. */
+    public long backlogBytes() {
+        return backlogs.totalBytes();
+    }
+
+    /** The bytes of states that are being received, and of earlier states that are still being written or sent. */
+    public long copyBytes() {
+        return copies.totalBytes();
+    }
+}
