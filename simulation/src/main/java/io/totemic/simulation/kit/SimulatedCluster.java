@@ -354,7 +354,10 @@ public final class SimulatedCluster {
      * it has.
      */
     public SimulatedCluster settle() {
-        return heal().runFor(Duration.ofNanos(run.settleNs()));
+        final long bannedUntilNs = heal().run.trace().quarantinedUntilNs();
+        runFor(Duration.ofNanos(run.settleNs()));
+        // When a ban ends, it is prolonged if the node has stalled meanwhile, even before the healing.
+        return run.trace().quarantinedUntilNs() > bannedUntilNs ? runFor(Duration.ofNanos(run.settleNs())) : this;
     }
 
     // Observation.

@@ -9,6 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulationFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class MapHistoryTest {
@@ -31,5 +35,19 @@ final class MapHistoryTest {
                 .isInstanceOf(SimulationFailure.class)
                 .hasMessageContaining("not linearizable")
                 .hasMessageContaining("kind=GET");
+    }
+
+    /** The ban of a node that had stalled was prolonged after the faults had ended. */
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldSettleAfterABanThatIsProlonged() {
+        final List<String> violations = new ArrayList<>();
+        Histories.drawn(HistoryKind.MAP, OptionalInt.empty()).run(856159137365L, 1, outcome -> {
+            violations.addAll(outcome.violations());
+            return true;
+        });
+
+        assertThat(violations).isEmpty();
     }
 }
