@@ -52,6 +52,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -202,6 +203,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     /** Written by the loop. */
     private volatile NodeSettings settings;
 
+    /** The settings without a nodelist that was taken over from other nodes. */
+    private NodeSettings ofFile;
+
+    private long adoptedEdition;
+
     private CompletableFuture<Done> left;
     private boolean isLeaving;
 
@@ -236,6 +242,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         this.failStop = failStop;
         failStop.guardian(context.getSelf());
         this.settings = settings;
+        ofFile = settings;
         consensus = new ConsensusChange(settings.membership());
         this.runtime = runtime;
         this.timers = timers;
@@ -354,6 +361,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             runtime.callbacks().execute(() -> changed.completeExceptionally(refused));
             return this;
         }
+        ofFile = settings;
         runtime.lateTurnNs().accept(settings.lateTurnNs());
         changeNodes();
         timers.cancel(new ConsensusDue());
@@ -393,19 +401,40 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     /** This node was away while the cluster changed its nodelist. */
     private Behavior<Command> onLaterNodelist(final LaterNodelist found) {
         final NodeSettings next = settings.withNodes(found.later().nodes());
+        adoptedEdition = found.later().edition();
         if (!next.addresses().equals(settings.addresses())) {
-            settings = next;
+            useNodesOf(next);
             LOG.warn(
                     "The nodelist of the cluster has changed, and this node's configuration file is out of date: using"
                             + " nodes {} of edition {}",
                     settings.membership().configured(),
                     found.later().edition());
-            changeNodes();
-            membership.tell(new MembershipActor.SettingsChanged(consensus.onWanted(settings.membership())));
         }
         membership.tell(new MembershipActor.EditionChanged(
                 found.later().cluster(), found.later().edition()));
         return this;
+    }
+
+    /**
+     * A node whose file is ahead of the cluster takes over the cluster's nodelist like one whose file is behind. When the
+     * cluster then agrees on the nodes of that file, no other node may be left that could send them.
+     */
+    private Behavior<Command> onRosterKnown() {
+        final Set<NodeId> nodesOfFile = ofFile.addresses().keySet();
+        if (!nodesOfFile.equals(settings.addresses().keySet()) && roster.editionOf(nodesOfFile) > adoptedEdition) {
+            useNodesOf(ofFile);
+            LOG.info(
+                    "The cluster has agreed on the nodes of this node's configuration file: using nodes {} again",
+                    settings.membership().configured());
+        }
+        tellEdition();
+        return this;
+    }
+
+    private void useNodesOf(final NodeSettings next) {
+        settings = next;
+        changeNodes();
+        membership.tell(new MembershipActor.SettingsChanged(consensus.onWanted(settings.membership())));
     }
 
     /** Without quorum, a ring has nothing to lose by another attempt with nodes in quarantine. */
@@ -471,10 +500,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 })
                 .onMessage(Reconfigure.class, this::onReconfigure)
                 .onMessage(LaterNodelist.class, this::onLaterNodelist)
-                .onMessage(RosterKnown.class, m -> {
-                    tellEdition();
-                    return this;
-                })
+                .onMessage(RosterKnown.class, m -> onRosterKnown())
                 .onMessage(ConsensusTold.class, m -> {
                     final Duration wait = consensus.onTold(m.consensusNs());
                     if (!wait.isZero()) {

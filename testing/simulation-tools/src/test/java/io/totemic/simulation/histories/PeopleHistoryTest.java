@@ -6,6 +6,8 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,5 +65,19 @@ final class PeopleHistoryTest {
             assertThat(outcome.violations()).isEmpty();
             return true;
         });
+    }
+
+    /** Each node was restarted with a file that adds a node, and took over the other's nodelist, which lacks it. */
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldAdmitANodeThatWasAddedByARollingRestart() {
+        final List<String> violations = new ArrayList<>();
+        Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(976117978391L, 1, outcome -> {
+            violations.addAll(outcome.violations());
+            return true;
+        });
+
+        assertThat(violations).isEmpty();
     }
 }
