@@ -416,8 +416,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     }
 
     /**
-     * A node whose file is ahead of the cluster takes over the cluster's nodelist like one whose file is behind. When the
-     * cluster then agrees on the nodes of that file, no other node may be left that could send them.
+     * A node whose file is ahead of the cluster takes over the cluster's nodelist like one whose file is behind. When
+     * the cluster then agrees on the nodes of that file, no other node may be left that could send them.
      */
     private Behavior<Command> onRosterKnown() {
         final Set<NodeId> nodesOfFile = ofFile.addresses().keySet();
