@@ -91,7 +91,11 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     @Override
     public byte[] encode(final T message) {
-        return checked(message, write(writer, message));
+        try {
+            return checked(message, write(writer, message));
+        } catch (final StackOverflowError e) {
+            throw Nesting.refusal(message);
+        }
     }
 
     /**
@@ -99,6 +103,14 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
      * {@link #respell} differs from {@code k} are another spelling of that key.
      */
     public byte[] encodeKey(final T key) {
+        try {
+            return canonicalBytesOf(key);
+        } catch (final StackOverflowError e) {
+            throw Nesting.refusal(key);
+        }
+    }
+
+    private byte[] canonicalBytesOf(final T key) {
         final Optional<Envelope> primitive = Envelope.ofPrimitive(key);
         if (primitive.isPresent()) {
             return checked(key, primitive.get().toPayload());
@@ -153,6 +165,9 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private Optional<byte[]> ifFaithful(final Function<T, byte[]> form, final T key) {
         try {
             final byte[] bytes = form.apply(key);
+            if (isTooDeep(key, bytes)) {
+                return Optional.empty();
+            }
             final T copy = decode(bytes);
             return Arrays.equals(bytes, form.apply(copy))
                             && Likeness.difference(key, copy).isEmpty()
@@ -254,7 +269,23 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         };
     }
 
+    private boolean isTooDeep(final T message, final byte[] payload) {
+        if (payload[0] == CBOR) {
+            return Nesting.isTooDeep(writer.getFactory(), payload, 1);
+        }
+        return bound.serializerOf(message.getClass()) instanceof JacksonSerializer jackson
+                && Nesting.isTooDeep(
+                        jackson.objectMapper().getFactory(),
+                        jackson.decompress(
+                                Envelope.read(ByteBuffer.wrap(payload).position(1))
+                                        .content()),
+                        0);
+    }
+
     private byte[] checked(final T message, final byte[] payload) {
+        if (isTooDeep(message, payload)) {
+            throw Nesting.refusal(message);
+        }
         lossOf(message, payload).ifPresent(loss -> {
             throw new UnsendableMessageException(loss, null);
         });
@@ -330,6 +361,9 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     private static UnsendableMessageException unsendable(
             final Object message, final String why, final Exception cause) {
+        if (Nesting.isCauseOf(cause) && Obstacles.in(message).isEmpty()) {
+            return Nesting.refusal(message);
+        }
         final boolean isReference = String.valueOf(why).contains("ActorRef");
         return new UnsendableMessageException(
                 message.getClass().getName() + " cannot be sent: "
@@ -384,6 +418,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         } catch (final IOException | BufferUnderflowException | IllegalArgumentException e) {
             throw new UnreadableMessageException(
                     "it is not a message of type " + type.toCanonical() + ": " + e.getMessage(), e);
+        } catch (final StackOverflowError e) {
+            throw new UnreadableMessageException("it is nested too deeply for the stack of this thread", null);
         }
     }
 

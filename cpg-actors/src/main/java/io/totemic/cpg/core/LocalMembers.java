@@ -35,6 +35,9 @@ final class LocalMembers {
             return "process " + processId + " is a member " + GroupMember.MEMBERSHIPS_OF_PROCESS_MAX
                     + " times, which is the maximum";
         }
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
+            return "group name has half of a surrogate pair, which cannot be sent";
+        }
         final int nameBytes = group.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes < 1 || nameBytes > CpgMessage.GROUP_NAME_MAX_BYTES) {
             return "group name is " + nameBytes + " bytes, must be 1.." + CpgMessage.GROUP_NAME_MAX_BYTES;
