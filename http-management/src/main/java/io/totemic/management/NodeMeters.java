@@ -5,7 +5,6 @@
 package io.totemic.management;
 
 import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -19,12 +18,14 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
+import io.totemic.config.ClusterConfig;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** The metrics of a node in a registry of Micrometer. They are read each second, so a scrape never waits for it. */
 @InternalApi
@@ -34,7 +35,7 @@ public final class NodeMeters implements MeterBinder {
 
     private record Series(String name, List<Tag> tags) {}
 
-    private record Reading(Meter meter, AtomicReference<DataPointSnapshot> latest) {}
+    private record Reading(List<Meter> meters, Consumer<DataPointSnapshot> update) {}
 
     private final Totemic totemic;
 
@@ -55,7 +56,7 @@ public final class NodeMeters implements MeterBinder {
                             final Map<Series, Reading> now = update(
                                     registry,
                                     before,
-                                    failure == null ? MetricsRoutes.metrics(node, "", snapshot) : List.of());
+                                    failure == null ? MetricsRoutes.metrics(node, cluster(), snapshot) : List.of());
                             if (!registry.isClosed() && !node.replicas().users().hasEnded()) {
                                 totemic.system()
                                         .scheduler()
@@ -70,29 +71,33 @@ public final class NodeMeters implements MeterBinder {
                         totemic.callbacks());
     }
 
+    /** Known as soon as the node answers, unless it is simulated. */
+    private String cluster() {
+        final CompletableFuture<ClusterConfig> config = totemic.startedWith().toCompletableFuture();
+        return config.isDone() ? config.join().totem().clusterName() : "";
+    }
+
     private static Map<Series, Reading> update(
             final MeterRegistry registry, final Map<Series, Reading> before, final List<MetricSnapshot> metrics) {
         final Map<Series, Reading> now = new HashMap<>();
         for (final MetricSnapshot metric : metrics) {
-            if (metric instanceof InfoSnapshot) {
-                continue;
-            }
+            final String name = metric.getMetadata().getName() + (metric instanceof InfoSnapshot ? "_info" : "");
             for (final DataPointSnapshot point : metric.getDataPoints()) {
                 final Series series = new Series(
-                        metric.getMetadata().getName().replace('_', '.'),
+                        name.replace('_', '.'),
                         point.getLabels().stream()
                                 .map(label -> Tag.of(label.getName(), label.getValue()))
                                 .toList());
                 final Reading reading = before.containsKey(series)
                         ? before.get(series)
                         : register(registry, series, metric.getMetadata().getHelp(), point);
-                reading.latest.set(point);
+                reading.update.accept(point);
                 now.put(series, reading);
             }
         }
         before.forEach((series, reading) -> {
             if (!now.containsKey(series)) {
-                registry.remove(reading.meter);
+                reading.meters.forEach(registry::remove);
             }
         });
         return now;
@@ -100,6 +105,10 @@ public final class NodeMeters implements MeterBinder {
 
     private static Reading register(
             final MeterRegistry registry, final Series series, final String help, final DataPointSnapshot first) {
+        if (first instanceof HistogramDataPointSnapshot histogram) {
+            final HistogramTimer timer = new HistogramTimer(registry, series.name, series.tags, help, histogram);
+            return new Reading(timer.meters(), point -> timer.update((HistogramDataPointSnapshot) point));
+        }
         final AtomicReference<DataPointSnapshot> latest = new AtomicReference<>(first);
         final Meter meter;
         if (first instanceof CounterDataPointSnapshot) {
@@ -108,22 +117,15 @@ public final class NodeMeters implements MeterBinder {
                     .tags(series.tags)
                     .description(help)
                     .register(registry);
-        } else if (first instanceof HistogramDataPointSnapshot) {
-            meter = FunctionTimer.builder(
+        } else {
+            meter = Gauge.builder(
                             series.name,
                             latest,
-                            point -> ((HistogramDataPointSnapshot) point.get()).getCount(),
-                            point -> ((HistogramDataPointSnapshot) point.get()).getSum(),
-                            TimeUnit.SECONDS)
-                    .tags(series.tags)
-                    .description(help)
-                    .register(registry);
-        } else {
-            meter = Gauge.builder(series.name, latest, point -> ((GaugeDataPointSnapshot) point.get()).getValue())
+                            point -> point.get() instanceof GaugeDataPointSnapshot gauge ? gauge.getValue() : 1)
                     .tags(series.tags)
                     .description(help)
                     .register(registry);
         }
-        return new Reading(meter, latest);
+        return new Reading(List.of(meter), latest::set);
     }
 }
