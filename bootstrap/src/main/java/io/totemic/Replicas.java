@@ -5,6 +5,8 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.StateBudget;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.Openers;
 import io.totemic.config.ClusterConfig;
@@ -224,6 +226,7 @@ public final class Replicas {
     private final AtomicLong numbers = new AtomicLong();
     private final RecordFiles files = new RecordFiles();
     private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
+    private final StateBudget budget = new StateBudget();
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
     private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
@@ -314,6 +317,17 @@ public final class Replicas {
                 all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
         delays.forEach(delay -> all.replaceAll(delay::applyTo));
         return all.stream().sorted(Comparator.comparing(Status::group)).toList();
+    }
+
+    /** How much of the budget for all replicated state is in use. */
+    public BudgetUse budget() {
+        return budget.use();
+    }
+
+    /** The memory that the replicas on this node share. */
+    @InternalApi
+    public StateBudget stateBudget() {
+        return budget;
     }
 
     /** One replica of each group, sorted by group. */
@@ -413,6 +427,10 @@ public final class Replicas {
      */
     @InternalApi
     public Runnable expect(final String group) {
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
+            throw new IllegalArgumentException("the name in " + group
+                    + " has half of a surrogate pair, which cannot be sent: cut names between code points");
+        }
         final int excessBytes = group.getBytes(StandardCharsets.UTF_8).length - CpgMessage.GROUP_NAME_MAX_BYTES;
         if (excessBytes > 0) {
             throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");

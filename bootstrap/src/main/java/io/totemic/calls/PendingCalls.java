@@ -5,6 +5,7 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.budget.CallPool;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,6 +72,9 @@ public final class PendingCalls {
         private final long bytes;
         private final Fallback<T> fallback;
 
+        /** Where the call is counted beside those of other services; null if it is not. */
+        private CallPool countedIn;
+
         /** Completes when a blocking call has left the line; null for other calls. */
         private final CompletableFuture<Boolean> isAdmitted;
 
@@ -106,7 +110,7 @@ public final class PendingCalls {
                 return;
             }
             (isBlocking() ? DIRECTLY : answers).execute(() -> {
-                discount(bytes);
+                discount(this);
                 if (!complete(answer)) {
                     ifUnwanted.run();
                 }
@@ -140,6 +144,7 @@ public final class PendingCalls {
     private volatile Executor callbacks = DIRECTLY;
     private volatile Executor answers = DIRECTLY;
     private volatile String refusal;
+    private CallPool pool = CallPool.unlimited();
     private int count;
     private long pendingBytes;
     private long unansweredBytes;
@@ -172,6 +177,11 @@ public final class PendingCalls {
     public void callBackOn(final Executor executor, final Executor ofAnswers) {
         callbacks = executor;
         answers = ofAnswers;
+    }
+
+    /** Later calls also count against this pool, as those of other services do. */
+    public synchronized void shareMemory(final CallPool shared) {
+        pool = shared;
     }
 
     /** Runs application code. */
@@ -249,19 +259,31 @@ public final class PendingCalls {
         } else if (refusal != null) {
             call.complete(() -> call.fallback.of(Cause.ENDED, refusal));
         } else {
-            call.complete(() -> call.fallback.of(Cause.FULL, call.isBlocking() ? NO_ROOM : TOO_MANY));
+            call.complete(() -> call.fallback.of(Cause.FULL, call.isBlocking() ? NO_ROOM : whyFull()));
         }
         return call.reply;
     }
 
     private synchronized boolean admit(final Call<?> call) {
-        final boolean hasRoom =
-                call.isBlocking() ? hasRoomForBlocking() : count < CALLS_MAX && pendingBytes < BYTES_MAX;
+        final boolean hasRoom = call.isBlocking()
+                ? hasRoomForBlocking()
+                : isWithinLimits() && pool.hasRoom(count + 1, pendingBytes + call.bytes);
         if (refusal != null || !hasRoom || !line.isEmpty()) {
             return false;
         }
         count(call);
         return true;
+    }
+
+    private boolean isWithinLimits() {
+        return count < CALLS_MAX && pendingBytes < BYTES_MAX;
+    }
+
+    private synchronized String whyFull() {
+        return pool.isFull() && isWithinLimits()
+                ? "too many calls are pending on this node, at most " + pool.limitBytes()
+                        + " bytes for all maps together: wait for earlier ones"
+                : TOO_MANY;
     }
 
     private boolean hasRoomForBlocking() {
@@ -273,6 +295,11 @@ public final class PendingCalls {
         pendingBytes += call.bytes;
         unansweredBytes += call.bytes;
         unanswered.add(call);
+        // The thread of a blocking call holds its bytes also while it waits for room.
+        if (!call.isBlocking()) {
+            call.countedIn = pool;
+            pool.add(call.bytes);
+        }
     }
 
     private synchronized boolean admitOrQueue(final Call<?> call) {
@@ -310,9 +337,12 @@ public final class PendingCalls {
         return isFirst;
     }
 
-    private synchronized void discount(final long bytes) {
+    private synchronized void discount(final Call<?> call) {
         count--;
-        pendingBytes -= bytes;
+        pendingBytes -= call.bytes;
+        if (call.countedIn != null) {
+            call.countedIn.remove(call.bytes);
+        }
     }
 
     /** Admits no more calls. Returns false if that was so already; the first explanation remains. */

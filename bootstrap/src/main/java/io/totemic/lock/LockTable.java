@@ -224,7 +224,7 @@ public final class LockTable {
          * stopped. The explanation says which.
          */
         NOT_SERVING,
-        /** The table has reached its maximum size, or too many calls are pending. */
+        /** The table has reached its maximum size, the budget is used up, or too many calls are pending. */
         FULL
     }
 

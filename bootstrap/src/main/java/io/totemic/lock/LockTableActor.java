@@ -117,6 +117,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
     private final RingWatch<Command> watch;
     private final Absences absences;
+    private final TableRoom room;
     private final Replicas.Delay readiness;
     private Observation<TableState> observed;
     private View<TableState> view;
@@ -147,6 +148,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         watch = new RingWatch<>(node, delay, timers, Watched::new);
         this.node = node;
         requests.onAgreeing();
+        room = new TableRoom(node.replicas().stateBudget(), LockTable.GROUP_PREFIX + name);
         readiness = node.replicas().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
         holders = new Holders(context, node, new Leaving(), Receipt::new);
         final ActorRef<Command> self = context.getSelf();
@@ -194,6 +196,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         applyEffects();
         holders.close();
         readiness.close();
+        room.close();
     }
 
     private void vacate(final String reason) {
@@ -461,6 +464,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void onAnswered(final Answered answered) {
+        room.onAnswered(answered.requestNumber(), answered.outcome());
         if (answered.requestNumber() == 0) {
             requests.onSettleAnswered();
             onNews();
@@ -484,7 +488,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final Kind kind = effect.isShared()
                 ? effect.isPatient() ? Kind.SHARE : Kind.SHARE_IF_FREE
                 : effect.isPatient() ? Kind.TAKE : Kind.TAKE_IF_FREE;
-        ask(new Change(kind, effect.requestNumber(), effect.key(), Place.NONE));
+        final ActorRef<Command> self = getContext().getSelf();
+        switch (room.admit(effect.requestNumber(), effect.key())) {
+            case SEND -> ask(new Change(kind, effect.requestNumber(), effect.key(), Place.NONE));
+            case POSTPONE -> self.tell(new Answered(effect.requestNumber(), null));
+            case REFUSE -> self.tell(new Answered(effect.requestNumber(), Outcome.FULL));
+        }
     }
 
     @Override
@@ -559,7 +568,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             case TAKEOVER -> new LockTable.NotGranted(key, Reason.NOT_SERVING, Locks.TAKEOVER);
             case STARTING -> new LockTable.NotGranted(key, Reason.NOT_SERVING, Locks.STARTING);
             case SUSPENDED_TABLE -> notServing(key);
-            case FULL -> new LockTable.NotGranted(key, Reason.FULL, "the table has reached its maximum size");
+            case FULL -> new LockTable.NotGranted(key, Reason.FULL, room.refusal());
         };
     }
 

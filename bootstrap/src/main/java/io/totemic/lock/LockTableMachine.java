@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.budget.Footprint;
 import io.totemic.inspection.Content;
 import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.TableCodec;
@@ -139,6 +140,12 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
     @Override
     public Content contentOf(final TableState state) {
         return new Content.LockQueues(state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
+    }
+
+    @Override
+    public Footprint footprintOf(final TableState state) {
+        return new Footprint(
+                Footprint.Kind.LOCKS, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
     }
 
     private static Content.QueuedLock describe(final TableState state, final String key) {

@@ -93,6 +93,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final CallbackBatches answers;
     private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
     private final TickTimer<K, V> ticks;
+    private final MapLimit limit;
+    private final RememberedEntries<K, V> remembered;
     private final Sender sender;
     private final Turns<K, V> turns;
     private final WriteGate<K, V> gate;
@@ -127,7 +129,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 new Repeater.Subject<>(
                         node,
                         ReplicatedMap.GROUP_PREFIX + name,
-                        new MapMachine(codec.indexed(MapState.EMPTY), key -> codec.key(key), codec::value),
+                        new MapMachine(
+                                codec.indexed(MapState.EMPTY),
+                                settings.limitBytes(),
+                                key -> codec.key(key),
+                                codec::value),
                         settings.replication(codec),
                         MapCodecs.RESULTS,
                         settings.patience(),
@@ -145,7 +151,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         timeout = settings.patience();
         final SchedulerClock clock = SchedulerClock.of(context.getSystem());
         ticks = new TickTimer<>(timers, clock, replica);
-        sender = new Sender(replica, ticks, () -> role, settings.limitBytes(), codec.hasSpellings());
+        limit = new MapLimit(replicas.stateBudget(), ReplicatedMap.GROUP_PREFIX + name, settings.limitBytes());
+        remembered = new RememberedEntries<>(timers, replica);
+        sender = new Sender(replica, ticks, () -> role, limit, remembered, codec.hasSpellings());
         turns = new Turns<>(timers);
         gate = new WriteGate<>(timers, timeout, turns, reads);
         updates = new Updates<>(
@@ -221,6 +229,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Attach<K, V> attach) {
             handles.add(attach.handle());
             attach.handle().onAttached(codec, timeout, Callbacks.of(getContext().getSystem()), answers);
+            attach.handle().pending().shareMemory(replicas.stateBudget().calls());
             attach.handle().show(latest.map());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
@@ -231,6 +240,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             receipts.on(receipt.receipt());
         } else if (message instanceof TickDue<K, V>) {
             ticks.onDue();
+        } else if (message instanceof ReplicatedMap.ForgetDue<K, V>) {
+            remembered.onDue();
         } else if (message instanceof Close<K, V> && stage == Stage.OPEN) {
             stage = Stage.DRAINING;
             replicas.onClosing(getContext().getSelf().path());
@@ -363,6 +374,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             role = observation.isNew() ? Role.CATCHING_UP : view.role();
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
             capabilities = observation.capabilities();
+            limit.onStarted();
             ticks.onView(view);
             updates.onObserved(observation);
             gate.inVain(observation.isLost());

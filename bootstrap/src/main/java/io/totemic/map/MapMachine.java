@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.budget.Footprint;
 import io.totemic.inspection.Content;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapCommand;
@@ -22,12 +23,18 @@ import java.util.function.Function;
 final class MapMachine implements InspectableMachine<MapState, MapCommand, MapResult> {
 
     private final MapState initial;
+    private final long limitBytes;
     private final Function<Bytes, ?> keys;
     private final Function<Stored, ?> values;
 
-    /** The functions decode entries for operators. */
-    MapMachine(final MapState initial, final Function<Bytes, ?> keys, final Function<Stored, ?> values) {
+    /** The limit and the functions, which decode entries, are for operators. */
+    MapMachine(
+            final MapState initial,
+            final long limitBytes,
+            final Function<Bytes, ?> keys,
+            final Function<Stored, ?> values) {
         this.initial = initial;
+        this.limitBytes = limitBytes;
         this.keys = keys;
         this.values = values;
     }
@@ -63,6 +70,16 @@ final class MapMachine implements InspectableMachine<MapState, MapCommand, MapRe
                                 .entrySet()
                                 .stream()
                                 .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick())));
+    }
+
+    @Override
+    public Footprint footprintOf(final MapState state) {
+        return new Footprint(
+                Footprint.Kind.MAP,
+                state.heapBytes(),
+                state.bytes(),
+                limitBytes,
+                state.entries().size());
     }
 
     private Content.MapEntry describe(final Bytes key, final Stored stored, final long tick) {

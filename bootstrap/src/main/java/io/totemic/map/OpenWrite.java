@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 
 /**
  * A write of this node that has not been answered yet.
@@ -31,7 +32,7 @@ import java.util.function.Consumer;
 final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResult> {
     private final EncodedWrites writes;
     private final Hints hints;
-    private final long limitBytes;
+    private final ToLongFunction<MapState> limit;
     private final boolean isAdmitted;
     private final Consumer<Answer<MapResult>> client;
 
@@ -44,12 +45,12 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
     OpenWrite(
             final EncodedWrites writes,
             final Hints hints,
-            final long limitBytes,
+            final ToLongFunction<MapState> limit,
             final boolean isAdmitted,
             final Consumer<Answer<MapResult>> client) {
         this.writes = writes;
         this.hints = hints;
-        this.limitBytes = limitBytes;
+        this.limit = limit;
         this.isAdmitted = isAdmitted;
         this.client = client;
     }
@@ -78,7 +79,7 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
             changes.add(keepsLifetimes ? change : state.withExplicitLifetime(change));
         }
         hadGuards |= changes.addAll(guards);
-        return new MapCommand.Write(changes, limitBytes, hints.withCanonicalKeys(areCanonical));
+        return new MapCommand.Write(changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical));
     }
 
     /** Otherwise an earlier entry of the key would count again when its latest one is removed. */
@@ -162,6 +163,19 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
     @Override
     public long bytes() {
         return writes.bytes();
+    }
+
+    /** A result has at most one entry: the former one, or the one that a condition does not hold for. */
+    @Override
+    public long resultBytes(final MapState state) {
+        long bytes = 0;
+        for (final Change change : writes.changes()) {
+            if (hints.wantsFormer() || change.condition().kind() != Condition.Kind.ANY) {
+                final Stored current = state.entries().get(change.key());
+                bytes = Math.max(bytes, current == null ? 0 : current.value().length());
+            }
+        }
+        return bytes;
     }
 
     @Override

@@ -23,7 +23,10 @@ public enum Reason {
      * ends when the absent nodes return, or with {@link io.totemic.Replicas#forceRecovery}.
      */
     FORGOTTEN,
-    /** Nothing was done: the map would exceed its limit. Writes that make it smaller are still possible. */
+    /**
+     * Nothing was done: the map would exceed its limit, or all replicated state together the budget of the smallest
+     * node. Writes that do not make the map larger are still possible.
+     */
     FULL,
     /**
      * Nothing was done, and never will be: a key or value cannot be encoded or is too large, the cluster has no quorum

@@ -152,6 +152,8 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     record TickDue<K, V>() implements Command<K, V> {}
 
+    record ForgetDue<K, V>() implements Command<K, V> {}
+
     record WatcherEnded<K, V>(ActorRef<Event<K, V>> watcher) implements Command<K, V> {}
 
     /** The answer to {@link WriteAll}. */

@@ -20,19 +20,22 @@ final class Sender {
     private final Repeater<MapState, MapCommand, MapResult, ?> replica;
     private final TickTimer<?, ?> ticks;
     private final Supplier<Role> role;
-    private final long limitBytes;
+    private final MapLimit limit;
+    private final RememberedEntries<?, ?> remembered;
     private final boolean hasSpellings;
 
     Sender(
             final Repeater<MapState, MapCommand, MapResult, ?> replica,
             final TickTimer<?, ?> ticks,
             final Supplier<Role> role,
-            final long limitBytes,
+            final MapLimit limit,
+            final RememberedEntries<?, ?> remembered,
             final boolean hasSpellings) {
         this.replica = replica;
         this.ticks = ticks;
         this.role = role;
-        this.limitBytes = limitBytes;
+        this.limit = limit;
+        this.remembered = remembered;
         this.hasSpellings = hasSpellings;
     }
 
@@ -53,11 +56,13 @@ final class Sender {
         final long number = replica.add(new OpenWrite(
                 writes,
                 new Hints(writes.wantsFormer(), hasSpellings, spareTicks, turn),
-                limitBytes,
+                limit::forWriteTo,
                 isAdmitted,
                 answer -> {
                     onAnswered.run();
-                    client.accept(WriteOutcome.of(answer, role.get(), limitBytes));
+                    final WriteOutcome outcome = WriteOutcome.of(answer, role.get(), limit);
+                    remembered.onResult(outcome.result());
+                    client.accept(outcome);
                 }));
         return () -> replica.expire(number);
     }

@@ -27,13 +27,12 @@ record WriteOutcome(MapResult result, NotDone<?, ?> refusal) {
     }
 
     /** For the answer of a replica in this role. */
-    static WriteOutcome of(final Answer<MapResult> answer, final Role role, final long limitBytes) {
+    static WriteOutcome of(final Answer<MapResult> answer, final Role role, final MapLimit limit) {
         if (!(answer instanceof Done<MapResult> done)) {
             return of(Refusals.of(answer, role));
         }
         if (done.result() instanceof MapResult.Full full) {
-            return of(new NotDone<>(
-                    Reason.FULL, "the map would have " + full.bytes() + " bytes, its limit is " + limitBytes));
+            return of(limit.onFull(full.bytes()));
         }
         return new WriteOutcome(done.result(), null);
     }

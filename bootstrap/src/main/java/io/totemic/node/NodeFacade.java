@@ -103,6 +103,7 @@ public final class NodeFacade implements TotemicNode {
                 })
                 .whenComplete((done, failure) -> replicas.users().end());
         replicas.onMissing(this::readmit);
+        replicas.stateBudget().onNews(new BudgetGroup(this, replicas.stateBudget())::update);
         replicas.onRingWanted(ring -> protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring)));
         replicas.timeLimit(
                 () -> hasStarted() ? protocolActors.getNow(null).replicaLimit().get() : Duration.ZERO);

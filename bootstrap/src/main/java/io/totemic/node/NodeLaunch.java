@@ -63,6 +63,8 @@ record NodeLaunch(
         final NodeId self = totemic.self();
         TotemSettingsLog.log(config.totem());
         JvmFlags.adviseOnCounters();
+        replicas.stateBudget()
+                .configure(system.settings().config(), Runtime.getRuntime().maxMemory());
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(

@@ -97,6 +97,8 @@ public final class NodeStarter {
         node = new NodeFacade(this::self, protocolActors, terminated, side, replicas);
         node.watchLinks(journal.host()::links);
         if (!isGiven) {
+            // For replicas that are opened before the start has read the settings.
+            replicas.stateBudget().limitByHeap(Runtime.getRuntime().maxMemory());
             // Requests wait for a start that may never come.
             system.getWhenTerminated().whenComplete((done, failure) -> {
                 protocolActors.completeExceptionally(new IllegalStateException("the actor system has terminated"));

@@ -5,6 +5,8 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.budget.Footprint;
+import io.totemic.budget.StateBudget;
 import io.totemic.inspection.Content;
 
 /** A state machine that can show its states to operators. */
@@ -14,7 +16,19 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
     /** Called by any thread. */
     Content contentOf(S state);
 
+    /** The size of a state. Called after each command. */
+    default Footprint footprintOf(final S state) {
+        return Footprint.of(estimateBytes(state));
+    }
+
     /** The same for any machine. */
+    static <S, C, R> Footprint footprintOf(final StateMachine<S, C, R> machine, final S state) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable
+                ? inspectable.footprintOf(state)
+                : Footprint.of(Math.max(0, Math.min(StateBudget.UNLIMITED, machine.estimateBytes(state))));
+    }
+
+    /** The content of a state of any machine. */
     static <S, C, R> Content contentOf(final StateMachine<S, C, R> machine, final S state) {
         return machine instanceof InspectableMachine<S, C, R> inspectable
                 ? inspectable.contentOf(state)

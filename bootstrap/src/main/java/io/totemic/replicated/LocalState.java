@@ -70,6 +70,11 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         return state;
     }
 
+    /** Whether the state is about to be replaced by a snapshot. */
+    boolean isDecoding() {
+        return isDecoding;
+    }
+
     /** Whether so much waits for a snapshot that the replica should be handed no more. */
     boolean isFull() {
         return waitingBytes > settings.heldBackBytesMax() || (isDecoding && memory.unapplied.isTooLong());

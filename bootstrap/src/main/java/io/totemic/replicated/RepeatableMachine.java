@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.budget.Footprint;
 import io.totemic.inspection.Content;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
@@ -95,6 +96,11 @@ final class RepeatableMachine<S, C, R>
     @Override
     public Content contentOf(final Remembered<S, R> state) {
         return InspectableMachine.contentOf(machine, state.state());
+    }
+
+    @Override
+    public Footprint footprintOf(final Remembered<S, R> state) {
+        return InspectableMachine.footprintOf(machine, state.state());
     }
 
     static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> commands) {

@@ -8,6 +8,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.budget.SendCredit;
 import io.totemic.calls.PendingCalls;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.RepeatableMachine.Numbered;
@@ -58,6 +59,9 @@ public final class Repeater<S, C, R, M> {
     /** Also bounds the answers that all replicas remember for this node. */
     private static final int IN_FLIGHT_MAX = 4_096;
 
+    /** What a command and its answer need beside the sizes that the request states. */
+    private static final long COMMAND_BYTES = 128;
+
     /** The numbers of two commands leave room for so many revisions of the first. */
     private static final long REVISIONS_MAX = 1 << 16;
 
@@ -71,6 +75,11 @@ public final class Repeater<S, C, R, M> {
 
         /** The size of the command, if that is known. */
         default long bytes() {
+            return 0;
+        }
+
+        /** About the size of the result in this state, which all replicas remember until a later command arrives. */
+        default long resultBytes(final S state) {
             return 0;
         }
 
@@ -125,7 +134,9 @@ public final class Repeater<S, C, R, M> {
 
     private record Named<S, R>(Answer<Result<R>> answer) implements Signal<S, R> {}
 
-    private record Answered<S, R>(Series series, List<Long> numbers, List<Batch.Answered<Result<R>>> answers)
+    private record Sent(long number, long creditBytes) {}
+
+    private record Answered<S, R>(Series series, List<Sent> sent, List<Batch.Answered<Result<R>>> answers)
             implements Signal<S, R> {}
 
     private record SendDue<S, R>() implements Signal<S, R> {}
@@ -157,6 +168,7 @@ public final class Repeater<S, C, R, M> {
     private final Consumer<Observation<S>> observer;
     private final ActorRef<Command<Remembered<S, R>, Numbered<C>, Result<R>>> replica;
     private final Patience<M> patience;
+    private final SendCredit credit;
     private final TreeMap<Long, Call> calls = new TreeMap<>();
     private final Deque<HeldRead<S>> heldReads = new ArrayDeque<>();
     private Observation<S> latest;
@@ -186,6 +198,7 @@ public final class Repeater<S, C, R, M> {
         this.observer = observer;
         final ActorRef<M> self = context.getSelf();
         toSelf = signal -> self.tell(wrap.apply(signal));
+        credit = subject.node.replicas().stateBudget().newCredit(() -> toSelf.accept(new SendDue<>()));
         final ReplicationSettings<S, C> settings = subject.settings;
         replica = context.spawn(
                 ReplicatedStateMachine.create(
@@ -325,6 +338,7 @@ public final class Repeater<S, C, R, M> {
     /** Answers all commands, and refuses later ones. */
     public void end(final String reason) {
         ended = ended.isEmpty() ? reason : ended;
+        credit.close();
         List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(ended), new Unknown<>(ended)));
         releaseReads();
     }
@@ -351,7 +365,10 @@ public final class Repeater<S, C, R, M> {
         if (signal instanceof Answered<S, R> answered) {
             // Otherwise it is from before a supervisor restarted the actor.
             if (answered.series.equals(series)) {
-                answered.answers.forEach(each -> onAnswer(answered.numbers.get(each.index()), each.answer()));
+                credit.giveBack(answered.answers.stream()
+                        .mapToLong(each -> answered.sent.get(each.index()).creditBytes)
+                        .sum());
+                answered.answers.forEach(each -> onAnswer(answered.sent.get(each.index()).number, each.answer()));
             }
         } else if (signal instanceof SendDue<S, R>) {
             isSendDue = false;
@@ -427,27 +444,40 @@ public final class Repeater<S, C, R, M> {
 
     /** Sends what can be sent, commands and ordered reads in the order of their calls. */
     private void send() {
+        boolean lacksCredit;
         do {
-            sendCommands(heldReads.isEmpty() ? lastNumber : heldReads.element().after);
+            lacksCredit = !sendCommands(heldReads.isEmpty() ? lastNumber : heldReads.element().after);
         } while (releaseReads());
+        if (!lacksCredit) {
+            credit.withdraw();
+        }
     }
 
-    private void sendCommands(final long last) {
+    /** Returns false if a command waits for credit. */
+    private boolean sendCommands(final long last) {
         if (calls.isEmpty() || !isServing() || name.equals(Place.NONE)) {
-            return;
+            return true;
         }
+        boolean hasCredit = true;
         final long heardBelow = calls.firstKey() * REVISIONS_MAX;
-        final List<Long> numbers = new ArrayList<>();
+        final List<Sent> sent = new ArrayList<>();
         final List<Numbered<C>> commands = new ArrayList<>();
         for (final Map.Entry<Long, Call> next : calls.tailMap(sentUpTo, false).entrySet()) {
             final Call call = next.getValue();
             if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last || call.request.isHeld()) {
                 break;
             }
+            final long creditBytes = COMMAND_BYTES
+                    + call.request.bytes()
+                    + call.request.resultBytes(latest.view().state());
+            hasCredit = credit.take(creditBytes);
+            if (!hasCredit) {
+                break;
+            }
             sentUpTo = next.getKey();
             inFlight++;
             call.isInFlight = true;
-            numbers.add(next.getKey());
+            sent.add(new Sent(sentUpTo, creditBytes));
             commands.add(new Numbered<>(
                     name,
                     sentUpTo * REVISIONS_MAX + call.revisions,
@@ -459,8 +489,9 @@ public final class Repeater<S, C, R, M> {
         if (!commands.isEmpty()) {
             final Series current = series;
             replica.tell(new CallInOrder<>(
-                    current, commands, answers -> toSelf.accept(new Answered<>(current, numbers, answers))));
+                    current, commands, answers -> toSelf.accept(new Answered<>(current, sent, answers))));
         }
+        return hasCredit;
     }
 
     private void onAnswer(final long number, final Answer<Result<R>> answer) {

@@ -89,6 +89,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final ReplicaMemory<S> memory;
     private final Snapshots<S> snapshots;
     private final LocalState<S, C, R> local;
+    private final BudgetShare<S> share;
 
     /** Null if this replica stores nothing. */
     private final StateLog<S> log;
@@ -122,7 +123,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.resources = resources;
         this.watchdog = watchdog;
         this.memory = memory;
-        line = new GroupLine<>(context, group, watchdog, usage, settings.windowBytes());
+        line = new GroupLine<>(
+                context, group, watchdog, usage, resources.account().windowBytes());
         final Replicas replicas = resources.replicas();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
 
@@ -135,6 +137,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 replicas.files().strayOf(group.name()),
                 Optional.ofNullable(loaded).map(found -> Path.of(found.path())));
         final LifeStore.Life stored = replicas.lives().load(group.name());
+        final LogTail tail = loaded == null ? new LogTail(settings.chunkBytes()) : loaded.tail();
+        share = new BudgetShare<>(resources.account(), machine, tail);
         core = new Replica(
                 group.self(),
                 new ReplicaSettings(
@@ -151,7 +155,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         stored.ringSeq(),
                         stored.cluster(),
                         loaded == null ? null : loaded.recovered(),
-                        loaded == null ? new LogTail(settings.chunkBytes()) : loaded.tail()));
+                        tail));
         report = new ReplicaReport(group.name(), core, reasons, resources);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
         clients = new Clients<>(
@@ -272,6 +276,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 reportRing();
             });
             core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
+            resources
+                    .replicas()
+                    .stateBudget()
+                    .onRoster(changed.status().roster().nodes());
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
 
@@ -415,6 +423,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             local.account(core, effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
+        share.update(local.state(), core.standing() == Standing.SERVING && !local.isDecoding());
         if (!local.isFull()) {
             line.acknowledge();
         }
@@ -473,6 +482,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         ended = Observation.DESTROYED;
         admission.end(ended);
         report.onDestroyed();
+        resources.account().close();
         lives.close();
         group.leave();
         local.discard();

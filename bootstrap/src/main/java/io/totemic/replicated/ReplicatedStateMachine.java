@@ -143,6 +143,9 @@ public final class ReplicatedStateMachine {
 
     record QuorumChanged<S, C, R>(QuorumStatus status) implements Command<S, C, R> {}
 
+    /** The log tails of the node are too long. Like any message, this has the replica trim its own. */
+    record MemoryShort<S, C, R>() implements Command<S, C, R> {}
+
     record Gathered<S, C, R>() implements Command<S, C, R> {}
 
     record ChangeOver<S, C, R>(long number) implements Command<S, C, R> {}

@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.budget.Account;
 import io.totemic.calls.Openers;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
@@ -23,6 +24,7 @@ import io.totemic.replicated.ReplicatedStateMachine.FileRead;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
 import io.totemic.replicated.ReplicatedStateMachine.Joined;
 import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
+import io.totemic.replicated.ReplicatedStateMachine.MemoryShort;
 import io.totemic.replicated.ReplicatedStateMachine.NotJoined;
 import io.totemic.replicated.ReplicatedStateMachine.Observe;
 import io.totemic.replicated.ReplicatedStateMachine.OfNode;
@@ -71,7 +73,7 @@ final class StartingReplica<S, C, R> {
      *
      * @param turn with its file; null if it stores nothing
      */
-    record Resources(Replicas replicas, Replicas.Registration registration, RecordFiles.Turn turn) {
+    record Resources(Replicas replicas, Replicas.Registration registration, RecordFiles.Turn turn, Account account) {
         /** Erases the life and the file of this group. */
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
@@ -86,6 +88,7 @@ final class StartingReplica<S, C, R> {
         }
 
         void close() {
+            account.close();
             registration.close();
             if (turn != null) {
                 turn.close();
@@ -126,10 +129,12 @@ final class StartingReplica<S, C, R> {
         this.machine = machine;
         this.settings = settings;
         final Replicas replicas = node.replicas();
+        final ActorRef<Command<S, C, R>> self = context.getSelf();
         resources = new Resources(
                 replicas,
                 replicas.register(group, context.messageAdapter(Replicas.Command.class, OfNode::new)),
-                settings.isDurable() ? replicas.files().take(group) : null);
+                settings.isDurable() ? replicas.files().take(group) : null,
+                replicas.stateBudget().open(group, settings.windowBytes(), () -> self.tell(new MemoryShort<>())));
         final ActorSystem<?> system = context.getSystem();
         memory = new ReplicaMemory<>(replicas.headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);
@@ -202,12 +207,13 @@ final class StartingReplica<S, C, R> {
                         group,
                         events,
                         () -> self.tell(new Probe<>(watchdog)),
-                        settings.windowBytes(),
+                        resources.account().windowBytes(),
                         resources,
                         absences),
                 context.getSystem().scheduler());
         context.pipeToSelf(
-                node.joinForProcess(group, 0, watchdog, events, settings.windowBytes())
+                node.joinForProcess(
+                                group, 0, watchdog, events, resources.account().windowBytes())
                         .thenCompose(joined -> {
                             watchdog.onJoined(joined);
                             return node.quorum().lease().thenApply(lease -> new Joined<S, C, R>(joined, lease));
@@ -275,6 +281,7 @@ final class StartingReplica<S, C, R> {
         if (read.failure() == null) {
             loaded = read.loaded();
             memory.onStateBytes(loaded.fileBytes());
+            new BudgetShare<>(resources.account(), machine, loaded.tail()).update(loaded.state(), false);
             join();
             return Behaviors.same();
         }

@@ -46,6 +46,16 @@ public interface StateMachine<S, C, R> {
     }
 
     /**
+     * About the memory that this state needs, which then counts against the budget of the node. Called after each
+     * command, so keep the figure in the state instead of counting.
+     *
+     * @return 0, the default, if the length of the last snapshot is to be taken instead
+     */
+    default long estimateBytes(final S state) {
+        return 0;
+    }
+
+    /**
      * The new state and the result.
      *
      * @param state never null

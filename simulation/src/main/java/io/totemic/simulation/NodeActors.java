@@ -83,6 +83,7 @@ final class NodeActors {
         replicas.files().mount(node.replicaFiles());
         replicas.snapshotThreads(tasks::runBeside);
         replicas.headroom(new Headroom(HEAP_BYTES));
+        replicas.stateBudget().configure(system.shared().settings().config(), 0);
         tasks.own(node, replicas);
         if (hasOwnSystem) {
             own = system.create("node-" + self, new Totemic.Setup(self, doors, node.terminated(), replicas));

@@ -33,8 +33,15 @@ public final class TableState {
     /** What a lock takes when the table is sent, without its key and its requests. */
     static final int QUEUE_BYTES = 4 * Long.BYTES + 1 + 2 * Integer.BYTES;
 
+    /** About the memory that a lock needs, without its key and its requests. */
+    private static final int QUEUE_HEAP_BYTES = 250;
+
+    /** About the memory that a request needs on the node of its owner. */
+    private static final int WISH_HEAP_BYTES = 750;
+
     /** The table without locks, before its first life. */
-    public static final TableState EMPTY = new TableState(TreePMap.empty(), 0, 0, Place.NONE, 0, LastChanges.UNKNOWN);
+    public static final TableState EMPTY =
+            new TableState(TreePMap.empty(), Weight.NONE, 0, Place.NONE, 0, LastChanges.UNKNOWN);
 
     /** What became of a request. */
     public enum Outcome {
@@ -53,8 +60,12 @@ public final class TableState {
     /** The table after a change, and what became of the request. */
     public record Changed(TableState state, Outcome outcome) {}
 
+    private record Weight(long bytes, long heapBytes) {
+        private static final Weight NONE = new Weight(0, 0);
+    }
+
     private final TreePMap<String, LockQueue> queues;
-    private final long bytes;
+    private final Weight weight;
     private final long life;
     private final Place pastUntil;
     private final int contested;
@@ -62,13 +73,13 @@ public final class TableState {
 
     private TableState(
             final TreePMap<String, LockQueue> queues,
-            final long bytes,
+            final Weight weight,
             final long life,
             final Place pastUntil,
             final int contested,
             final LastChanges recent) {
         this.queues = queues;
-        this.bytes = bytes;
+        this.weight = weight;
         this.life = life;
         this.pastUntil = pastUntil;
         this.contested = contested;
@@ -82,7 +93,17 @@ public final class TableState {
 
     /** Size of the table when it is sent to another node. */
     public long bytes() {
-        return bytes;
+        return weight.bytes;
+    }
+
+    /** About the memory that the table needs on a node that has made all its requests. */
+    public long heapBytes() {
+        return weight.heapBytes;
+    }
+
+    /** The most by which a request for this lock adds to {@link #heapBytes}. */
+    public static long heapBytesOfRequest(final String key) {
+        return QUEUE_HEAP_BYTES + 2L * key.length() + WISH_HEAP_BYTES;
     }
 
     /** The number of the life in which the table was last changed by an agreement of the replicas. */
@@ -179,7 +200,7 @@ public final class TableState {
             return new Changed(this, before.isFreeFor(isShared) ? Outcome.STARTING : Outcome.BUSY);
         }
         final LockQueue after = before.with(new Wish(owner, isShared), now);
-        if (bytes - bytesOf(key, before) + bytesOf(key, after) > BYTES_MAX) {
+        if (weight.bytes - bytesOf(key, before) + bytesOf(key, after) > BYTES_MAX) {
             return new Changed(this, Outcome.FULL);
         }
         return new Changed(after(key, owner, after, now), Outcome.QUEUED);
@@ -210,7 +231,7 @@ public final class TableState {
         final TableState all = replaceAll(queue -> queue.retain(owner -> stayed.contains(owner.replica()), now), now);
         return all.life == now.life()
                 ? all
-                : new TableState(all.queues, all.bytes, now.life(), now, all.contested, all.recent);
+                : new TableState(all.queues, all.weight, now.life(), now, all.contested, all.recent);
     }
 
     /** The table when all holders that were lost up to {@code until} have certainly stopped. */
@@ -218,7 +239,12 @@ public final class TableState {
         final boolean isPastOver = pastUntil.compareTo(until) <= 0;
         final TableState all = contested == 0 ? this : replaceAll(queue -> queue.settle(until), now);
         return new TableState(
-                all.queues, all.bytes, life, isPastOver ? Place.NONE : pastUntil, all.contested, LastChanges.none(now));
+                all.queues,
+                all.weight,
+                life,
+                isPastOver ? Place.NONE : pastUntil,
+                all.contested,
+                LastChanges.none(now));
     }
 
     private interface Change {
@@ -237,7 +263,7 @@ public final class TableState {
         for (final Map.Entry<String, LockQueue> each : changed) {
             all = all.with(each.getKey(), each.getValue(), recent);
         }
-        return new TableState(all.queues, all.bytes, life, pastUntil, all.contested, LastChanges.none(now));
+        return new TableState(all.queues, all.weight, life, pastUntil, all.contested, LastChanges.none(now));
     }
 
     private TableState after(final String key, final Owner owner, final LockQueue after, final Place now) {
@@ -250,7 +276,9 @@ public final class TableState {
         final LockQueue before = queue(key);
         return new TableState(
                 after.isForgettable() ? queues.minus(key) : queues.plus(key, after),
-                bytes - bytesOf(key, before) + bytesOf(key, after),
+                new Weight(
+                        weight.bytes - bytesOf(key, before) + bytesOf(key, after),
+                        weight.heapBytes - heapBytesOf(key, before) + heapBytesOf(key, after)),
                 life,
                 pastUntil,
                 contested - contested(before) + contested(after),
@@ -269,12 +297,18 @@ public final class TableState {
                         + (long) WISH_BYTES * queue.line().size();
     }
 
+    private static long heapBytesOf(final String key, final LockQueue queue) {
+        return queue.isForgettable()
+                ? 0
+                : heapBytesOfRequest(key) + WISH_HEAP_BYTES * (queue.line().size() - 1L);
+    }
+
     /** A table that was received. */
     static TableState received(final Map<String, LockQueue> queues, final long life, final Place pastUntil) {
-        TableState all = new TableState(TreePMap.empty(), 0, life, pastUntil, 0, LastChanges.UNKNOWN);
+        TableState all = new TableState(TreePMap.empty(), Weight.NONE, life, pastUntil, 0, LastChanges.UNKNOWN);
         for (final Map.Entry<String, LockQueue> each : queues.entrySet()) {
             all = all.with(each.getKey(), each.getValue(), LastChanges.UNKNOWN);
         }
-        return new TableState(all.queues, all.bytes, life, pastUntil, all.contested, LastChanges.UNKNOWN);
+        return new TableState(all.queues, all.weight, life, pastUntil, all.contested, LastChanges.UNKNOWN);
     }
 }

@@ -36,6 +36,9 @@ public final class MapState {
      */
     static final int ENTRY_BYTES = 200;
 
+    /** What an entry with a lifetime needs more, for its place in an index. */
+    private static final int LIFETIME_BYTES = 80;
+
     /** The new state and the result of a command. */
     public record Outcome(MapState state, MapResult result) {}
 
@@ -118,6 +121,11 @@ public final class MapState {
     /** Size of the map: keys, values, and a constant for each entry. */
     public long bytes() {
         return bytes;
+    }
+
+    /** About the memory that the map needs. */
+    public long heapBytes() {
+        return bytes + (long) LIFETIME_BYTES * (endings.size() + owned.size());
     }
 
     /** Length of all keys and values. */
@@ -238,7 +246,12 @@ public final class MapState {
             index = index.minus(key, newEntries);
         }
         return new MapState(
-                newEntries, newEndings, newOwned, newBytes, tick, isVisible ? notes.afterChange(key, index) : notes);
+                newEntries,
+                newEndings,
+                newOwned,
+                newBytes,
+                tick,
+                isVisible ? notes.afterChange(key, index, newBytes) : notes);
     }
 
     private static boolean isTimed(final Stored stored) {

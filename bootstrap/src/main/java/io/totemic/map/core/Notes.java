@@ -22,8 +22,8 @@ record Notes(RecentKeys recent, Spellings spellings, Starts starts, List<Claim> 
         return new Notes(RecentKeys.NONE, spellings, Starts.NONE, List.of());
     }
 
-    Notes afterChange(final Bytes key, final Spellings now) {
-        return new Notes(recent.plus(key), now, starts, claims);
+    Notes afterChange(final Bytes key, final Spellings now, final long mapBytes) {
+        return new Notes(recent.plus(key, mapBytes), now, starts, claims);
     }
 
     /** After a write that was made during this tick. */

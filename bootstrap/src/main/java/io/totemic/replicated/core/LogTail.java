@@ -15,7 +15,7 @@ import java.util.Optional;
  * arrays, so that the garbage collector has little to do with them.
  *
  * <p>The tail is about as long as the encoded state, since beyond that a snapshot is cheaper; but at least 16 chunks,
- * and at most 16 MiB.
+ * and at most 16 MiB. It is shorter if the node is short of memory.
  */
 public final class LogTail {
 
@@ -85,7 +85,9 @@ public final class LogTail {
     private final ArrayDeque<Segment> segments = new ArrayDeque<>();
     private final long leastBytes;
     private long stateBytes;
+    private long allowedBytes = BYTES_MAX;
     private long bytes;
+    private boolean isShort;
     private Version end = Version.UNKNOWN;
 
     /** An empty tail of a state that is sent in chunks of this length. */
@@ -120,7 +122,35 @@ public final class LogTail {
         }
         entry.encode(segments.getLast().entries);
         end = entry.version();
-        while (bytes > Math.min(BYTES_MAX, Math.max(leastBytes, stateBytes))) {
+        trim();
+    }
+
+    /** The length of the encoded state, as far as it is known. */
+    public long stateBytes() {
+        return stateBytes;
+    }
+
+    /** The memory that the tail needs. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** The budget of the node leaves so much for this tail. */
+    public void limitTo(final long mostBytes) {
+        allowedBytes = Math.min(BYTES_MAX, mostBytes);
+        trim();
+    }
+
+    /** Whether the limit has cut the tail since the last call, so that it is worth asking for a greater one. */
+    public boolean takeShortage() {
+        final boolean was = isShort;
+        isShort = false;
+        return was;
+    }
+
+    private void trim() {
+        isShort |= bytes > allowedBytes;
+        while (bytes > Math.min(allowedBytes, Math.max(leastBytes, stateBytes))) {
             bytes -= segments.removeFirst().entries.capacity();
         }
     }

@@ -174,7 +174,14 @@ final class MapStateTest {
 
     @Test
     void shouldSayWhenItDoesNotKnowAllChanges() {
-        write(ONE, put("first", "1", Condition.ANY));
+        final Change large = put("first", "1".repeat(1 << 20), Condition.ANY);
+        map = map.write(new MapCommand.Write(List.of(large), Long.MAX_VALUE), ONE, new Place(1, ++place))
+                .state();
+        map = map.write(
+                        new MapCommand.Write(List.of(put("b", "1", Condition.ANY)), Long.MAX_VALUE),
+                        ONE,
+                        new Place(1, ++place))
+                .state();
         final MapState before = map;
         for (int i = 0; i < RecentKeys.KEPT; i++) {
             write(ONE, put("b", "1", Condition.ANY));
@@ -184,6 +191,17 @@ final class MapStateTest {
             write(ONE, put("b", "1", Condition.ANY));
         }
         assertThat(map.changedSince(before)).isEqualTo(Optional.empty());
+    }
+
+    @Test
+    void shouldNotHoldOnToTheLongKeysOfRemovedEntries() {
+        final String key = "k".repeat(10_000);
+        write(ONE, put(key, "1", Condition.ANY));
+        final MapState before = map;
+
+        write(ONE, change(Change.Action.REMOVE, key, Condition.ANY));
+
+        assertThat(map.changedSince(before)).isEmpty();
     }
 
     @Test

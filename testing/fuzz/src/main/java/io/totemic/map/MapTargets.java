@@ -27,7 +27,8 @@ public final class MapTargets {
     private static final GroupMember WRITER = new GroupMember(NodeId.of(2), 1);
     private static final Place VERSION = new Place(4, 7);
     private static final Place PLACE = new Place(4, 8);
-    private static final MapMachine MACHINE = new MapMachine(MapState.EMPTY, key -> key, stored -> stored);
+    private static final MapMachine MACHINE =
+            new MapMachine(MapState.EMPTY, MapSettings.LIMIT_BYTES, key -> key, stored -> stored);
 
     private static final MapCommand.Write FIRST = new MapCommand.Write(
             List.of(

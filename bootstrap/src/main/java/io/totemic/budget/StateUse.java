@@ -1,0 +1,29 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.budget;
+
+import io.totemic.annotation.InternalApi;
+
+/**
+ * How full one state is.
+ *
+ * @param refusals the calls on this node that were refused because the state or the budget was full
+ */
+@InternalApi
+public record StateUse(String group, Footprint footprint, long refusals) {
+    /** Whether the state has reached 80 % of its own limit. */
+    public boolean isNearlyFull() {
+        return Fill.isNearlyFull(footprint.bytes(), footprint.limitBytes());
+    }
+
+    /** What an operator is told if it has. */
+    public String warning() {
+        return StateNames.of(group) + " uses " + Fill.of(footprint.bytes(), footprint.limitBytes()) + ". "
+                + (footprint.kind() == Footprint.Kind.MAP
+                        ? "At its limit, writes that make it grow are refused: remove entries, or raise"
+                                + " MapSettings.withLimitBytes"
+                        : "At its limit, new requests are refused: release locks, or use more tables");
+    }
+}

@@ -1,0 +1,34 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.budget.Account;
+import io.totemic.budget.Footprint;
+import io.totemic.replicated.core.LogTail;
+
+/** Keeps the account of one replica up to date, and its log tail within the budget. Part of the actor. */
+final class BudgetShare<S> {
+    private final Account account;
+    private final StateMachine<S, ?, ?> machine;
+    private final LogTail tail;
+    private long tailBytes = -1;
+
+    BudgetShare(final Account account, final StateMachine<S, ?, ?> machine, final LogTail tail) {
+        this.account = account;
+        this.machine = machine;
+        this.tail = tail;
+    }
+
+    /** Called after each step, before its clients are answered. */
+    void update(final S state, final boolean isServing) {
+        final Footprint told = InspectableMachine.footprintOf(machine, state);
+        account.update(told.equals(Footprint.NONE) ? Footprint.of(tail.stateBytes()) : told, isServing);
+        if (account.takeTailRequest() || tail.bytes() != tailBytes || tail.takeShortage()) {
+            tail.limitTo(account.allowTail(tail.bytes()));
+            tailBytes = tail.bytes();
+            account.allowTail(tailBytes);
+        }
+    }
+}
