@@ -1,4 +1,4 @@
-# An example: the nodes of one cluster. The job is called totemic in the alert rules and chosen in the dashboard.
+# An example: the nodes of one cluster. The alert rules and the dashboard work with any name of the job.
 global:
   scrape_interval: 15s
 

@@ -75,3 +75,63 @@ tests:
             exp_annotations:
               summary: "Node 3 runs, but is sick: data_lost"
               description: "The other nodes go on without it. totemic status names the remedy."
+
+  - name: a map fills up, and then the budget
+    interval: 15s
+    input_series:
+      - {series: 'totemic_state_used_bytes{instance="a:8080", group="totemic.map/orders"}', values: "79x8 85x16"}
+      - {series: 'totemic_state_limit_bytes{instance="a:8080", group="totemic.map/orders"}', values: "100x25"}
+      - {series: 'totemic_state_refusals_total{instance="a:8080", group="totemic.map/orders"}', values: "0x20 3x4"}
+      - {series: 'totemic_state_budget_used_bytes{instance="a:8080"}', values: "100x8 200x16"}
+      - {series: 'totemic_state_budget_limit_bytes{instance="a:8080"}', values: "200x25"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: TotemicStateNearlyFull}
+      - {eval_time: 2m, alertname: TotemicStateBudgetNearlyFull}
+      - {eval_time: 4m, alertname: TotemicStateFull}
+      - eval_time: 5m
+        alertname: TotemicStateNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "a:8080", group: totemic.map/orders}
+            exp_annotations:
+              summary: "totemic.map/orders on a:8080 uses 85% of its limit"
+              description: "At the limit, it refuses to grow. Remove entries, or raise the limit."
+      - eval_time: 5m
+        alertname: TotemicStateBudgetNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "a:8080"}
+            exp_annotations:
+              summary: "Replicated state on a:8080 uses 100% of the budget"
+              description: "At the limit, maps refuse to grow. Remove entries, or give the smallest node a larger heap."
+      - eval_time: 6m
+        alertname: TotemicStateFull
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: "a:8080", group: totemic.map/orders}
+            exp_annotations:
+              summary: "totemic.map/orders on a:8080 refuses calls with FULL"
+              description: "totemic status says whether its own limit or the budget is reached."
+
+  - name: one job of Kubernetes reads two clusters and another program, and node 3 of the shop fails
+    interval: 15s
+    input_series:
+      - {series: 'totemic_node_info{job="pods", instance="s1", cluster="shop", node="1"}', values: "1x48"}
+      - {series: 'totemic_node_member{job="pods", instance="s1", node="3"}', values: "1x8 0x40"}
+      - {series: 'totemic_node_info{job="pods", instance="b1", cluster="bank", node="1"}', values: "1x48"}
+      - {series: 'totemic_node_member{job="pods", instance="b1", node="3"}', values: "1x48"}
+      - {series: 'totemic_quorate{job="pods", instance="s3"}', values: "1x8 stale"}
+      - {series: 'up{job="pods", instance="s3"}', values: "1x8 0x40"}
+      - {series: 'up{job="pods", instance="t0", app_kubernetes_io_name="totemic"}', values: "0x48"}
+      - {series: 'up{job="pods", instance="other"}', values: "0x48"}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: TotemicSplit}
+      - eval_time: 9m
+        alertname: TotemicNodeAbsent
+        exp_alerts:
+          - exp_labels: {severity: warning, job: pods, cluster: shop, node: "3"}
+            exp_annotations: {summary: "Node 3 is on no ring"}
+      - eval_time: 9m
+        alertname: TotemicNodeDown
+        exp_alerts:
+          - exp_labels: {severity: warning, job: pods, instance: s3}
+            exp_annotations: {summary: "s3 does not answer"}
+          - exp_labels: {severity: warning, job: pods, instance: t0, app_kubernetes_io_name: totemic}
+            exp_annotations: {summary: "t0 does not answer"}

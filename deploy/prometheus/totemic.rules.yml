@@ -2,6 +2,17 @@
 groups:
   - name: totemic
     rules:
+      # One job may read many clusters, as in Kubernetes. They differ in their names or their namespaces.
+      - record: cluster:totemic_node_member
+        expr: >-
+          totemic_node_member * on (job, instance) group_left (cluster) totemic_node_info
+          or on (job, instance) totemic_node_member
+
+      - record: cluster:totemic_node_sick
+        expr: >-
+          totemic_node_sick * on (job, instance) group_left (cluster) totemic_node_info
+          or on (job, instance) totemic_node_sick
+
       - alert: TotemicNoQuorum
         expr: totemic_quorate == 0
         for: 30s
@@ -11,21 +22,27 @@ groups:
           description: "Whatever needs quorum has stopped on this node. GET /cluster/quorum says why."
 
       - alert: TotemicNodeDown
-        expr: up{job="totemic"} == 0
+        # A node by its job, by the label of the manifest's pods, or because it has answered as one.
+        expr: >-
+          up{job="totemic"} == 0
+          or up{app_kubernetes_io_name="totemic"} == 0
+          or (up == 0 and on (job, instance) count_over_time(totemic_quorate[1d]))
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
 
       - alert: TotemicNodeAbsent
-        expr: max by (job, node) (totemic_node_member) == 0
+        expr: max by (job, namespace, cluster, node) (cluster:totemic_node_member) == 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.node }} is on no ring"
 
       - alert: TotemicSplit
-        expr: max by (job, node) (totemic_node_member) != min by (job, node) (totemic_node_member)
+        expr: >-
+          max by (job, namespace, cluster, node) (cluster:totemic_node_member)
+          != min by (job, namespace, cluster, node) (cluster:totemic_node_member)
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -39,7 +56,7 @@ groups:
           description: "GET /cluster/history lists them with their cause."
 
       - alert: TotemicNodeSick
-        expr: max by (job, node, symptom) (totemic_node_sick) == 1
+        expr: max by (job, namespace, cluster, node, symptom) (cluster:totemic_node_sick) == 1
         for: 30s
         labels: {severity: warning}
         annotations:
@@ -84,6 +101,29 @@ groups:
         annotations:
           summary: "The replica of {{ $labels.group }} on {{ $labels.instance }} does not serve"
           description: "GET /ready gives the reason."
+
+      - alert: TotemicStateBudgetNearlyFull
+        expr: totemic_state_budget_used_bytes / totemic_state_budget_limit_bytes >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Replicated state on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of the budget"
+          description: "At the limit, maps refuse to grow. Remove entries, or give the smallest node a larger heap."
+
+      - alert: TotemicStateNearlyFull
+        expr: totemic_state_used_bytes / totemic_state_limit_bytes >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.group }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit"
+          description: "At the limit, it refuses to grow. Remove entries, or raise the limit."
+
+      - alert: TotemicStateFull
+        expr: increase(totemic_state_refusals_total[5m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.group }} on {{ $labels.instance }} refuses calls with FULL"
+          description: "totemic status says whether its own limit or the budget is reached."
 
       - alert: TotemicNoLastWill
         expr: totemic_last_will == 0

@@ -53,7 +53,9 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 node.journal().page(),
                 node.journal().meter(),
                 node.journal().host(),
-                snapshot.sickNodes(node.replicas())));
+                snapshot.sickNodes(node.replicas()),
+                node.replicas().budget(),
+                node.replicas().stateBudget().states()));
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {

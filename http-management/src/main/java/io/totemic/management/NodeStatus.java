@@ -40,7 +40,9 @@ final class NodeStatus {
                                 snapshot.lease().remaining(),
                                 mayFail,
                                 node.journal().host().links().failed(),
-                                snapshot.sickNodes(node.replicas())),
+                                snapshot.sickNodes(node.replicas()),
+                                node.replicas().budget(),
+                                node.replicas().stateBudget().states()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));
     }

@@ -6,6 +6,8 @@ package io.totemic.management.metrics;
 
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.StateUse;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.HostConditions;
 import io.totemic.journal.JournalPage;
@@ -32,4 +34,6 @@ public record MetricSources(
         JournalPage journal,
         RingMeter meter,
         HostConditions host,
-        List<SickNode> sickNodes) {}
+        List<SickNode> sickNodes,
+        BudgetUse budget,
+        List<StateUse> states) {}

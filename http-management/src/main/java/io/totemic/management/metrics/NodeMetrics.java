@@ -47,6 +47,7 @@ public final class NodeMetrics {
         metrics.disturbances();
         metrics.links();
         metrics.groups();
+        StateMetrics.addTo(metrics.families, sources.budget(), sources.states());
         return metrics.families.all();
     }
 

@@ -6,6 +6,8 @@ package io.totemic.management.status;
 
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.StateUse;
 import io.totemic.journal.JournalPage;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
@@ -32,4 +34,6 @@ public record StatusSources(
         Duration lease,
         OptionalInt mayFail,
         List<LinkStatus> failedLinks,
-        List<SickNode> sickNodes) {}
+        List<SickNode> sickNodes,
+        BudgetUse budget,
+        List<StateUse> states) {}

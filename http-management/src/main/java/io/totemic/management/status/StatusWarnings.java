@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.budget.StateUse;
 import io.totemic.journal.Disturbances;
 import io.totemic.protocol.codec.FrameFault;
 import java.util.ArrayList;
@@ -31,6 +32,10 @@ final class StatusWarnings {
                 // The notices of votequorum say more about the nodes that it names.
                 .filter(sick -> !sources.view().quorum().sickNodes().contains(sick))
                 .forEach(sick -> warnings.add(sick.sentence()));
+        if (sources.budget().isNearlyFull()) {
+            warnings.add(sources.budget().warning());
+        }
+        sources.states().stream().filter(StateUse::isNearlyFull).forEach(state -> warnings.add(state.warning()));
         sources.failedLinks().forEach(link -> warnings.add(link.sentence()));
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");
         add(warnings, sources.journal().lateTokens(), times, "the token was late", "latest after");

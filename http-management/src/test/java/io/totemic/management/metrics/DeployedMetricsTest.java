@@ -15,6 +15,9 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.Footprint;
+import io.totemic.budget.StateUse;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.NodeJournal;
 import io.totemic.management.PlayedNode;
@@ -28,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,7 +76,7 @@ final class DeployedMetricsTest {
                 "promtool is not installed (Debian package prometheus)");
         assertThat(promtool(null, "test", "rules", RULES + "/totemic.rules.test.yml"))
                 .contains("SUCCESS");
-        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("13 rules found");
+        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("18 rules found");
 
         final StringBuilder rules = new StringBuilder("groups:\n- name: dashboard\n  rules:\n");
         for (final String query : queries()) {
@@ -153,6 +157,8 @@ final class DeployedMetricsTest {
                 journal.page(),
                 journal.meter(),
                 new NodeJournal().host(),
-                List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST))));
+                List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST)),
+                new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0),
+                List.of(new StateUse("orders", Footprint.NONE, 0))));
     }
 }

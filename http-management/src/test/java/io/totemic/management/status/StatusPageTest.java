@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.Footprint;
+import io.totemic.budget.StateUse;
 import io.totemic.config.ClusterConfig;
 import io.totemic.journal.Disturbances;
 import io.totemic.journal.JournalPage;
@@ -31,6 +34,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -88,12 +92,30 @@ final class StatusPageTest {
     private JournalPage.Entry quorum;
     private Disturbances pauses = new Disturbances(0, 0, 0);
 
+    private BudgetUse budget = new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0);
+    private List<StateUse> states = List.of();
+
     @Test
     void shouldSayInOneSentenceThatAllIsWell() {
         final StatusView view = view(ALL, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
 
         assertThat(view.verdict()).isEqualTo("3 of 3 nodes are up and quorate");
         assertThat(view.level()).isEqualTo("ok");
+    }
+
+    @Test
+    void shouldWarnOfAMapAndABudgetThatAreNearlyFull() {
+        states = List.of(
+                new StateUse("totemic.map/payments", new Footprint(Footprint.Kind.MAP, 0, 52 << 20, 64 << 20, 9), 0),
+                new StateUse("totemic.map/roomy", new Footprint(Footprint.Kind.MAP, 0, 51 << 20, 64 << 20, 9), 0));
+        budget = new BudgetUse(103 << 20, 128 << 20, Optional.of(THREE), 0, 0);
+
+        final StatusView view = view(ALL, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
+
+        assertThat(view.warnings())
+                .satisfiesExactly(
+                        warning -> assertThat(warning).contains("103 of 128 MiB, the budget of node 3"),
+                        warning -> assertThat(warning).startsWith("the map payments uses 52 of 64 MiB"));
     }
 
     @Test
@@ -238,7 +260,9 @@ final class StatusPageTest {
                         Duration.ofSeconds(1),
                         OptionalInt.of(0),
                         List.of(),
-                        sick),
+                        sick,
+                        budget,
+                        states),
                 NOW_MS,
                 ZONE);
     }

@@ -72,6 +72,11 @@ final class TotemicAutoConfigurationTest {
                             .gauge()
                             .value())
                     .isEqualTo(1);
+            while (meters.find("totemic.state.budget.limit.bytes").gauge() == null) {
+                Thread.sleep(10);
+            }
+            assertThat(meters.get("totemic.node.info").gauge().getId().getTag("cluster"))
+                    .isNotBlank();
         }
         assertThat(health.health().getStatus().getCode()).isEqualTo("DOWN");
     }

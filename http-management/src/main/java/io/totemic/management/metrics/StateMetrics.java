@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management.metrics;
+
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.StateUse;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/** The metrics of the memory for replicated state: of the budget, and of each state. */
+final class StateMetrics {
+    private StateMetrics() {}
+
+    static void addTo(final MetricFamilies families, final BudgetUse budget, final List<StateUse> states) {
+        families.gauge(
+                "state_budget_used_bytes", "Memory that all replicated states need together.", budget.usedBytes());
+        families.gauge("state_budget_limit_bytes", "The smallest budget of all nodes.", budget.limitBytes());
+        families.counter(
+                "state_budget_refusals", "Calls on this node that the budget had no room for.", budget.refusals());
+        families.gauge(
+                "state_log_tail_bytes", "Commands that are kept for replicas that catch up.", budget.logTailBytes());
+        families.gauge(
+                "state_used_bytes",
+                "Size of a state, as its limit counts it.",
+                byGroup(states, state -> state.footprint().bytes()));
+        families.gauge(
+                "state_heap_bytes",
+                "Memory that a state takes of the budget.",
+                byGroup(states, state -> state.footprint().heapBytes()));
+        final List<StateUse> limited = states.stream()
+                .filter(state -> state.footprint().limitBytes() > 0)
+                .toList();
+        families.gauge("state_limit_bytes", "Limit of a map or lock table.", byGroup(limited, state -> state.footprint()
+                .limitBytes()));
+        families.gauge(
+                "state_entries", "Entries of a map, or locks in use.", byGroup(limited, state -> state.footprint()
+                        .entries()));
+        families.counter(
+                "state_refusals",
+                "Calls on this node that a full state or budget has refused.",
+                byGroup(limited, StateUse::refusals));
+    }
+
+    private static Map<Labels, Double> byGroup(final List<StateUse> states, final ToLongFunction<StateUse> figure) {
+        return states.stream().collect(Collectors.toMap(state -> Labels.of("group", state.group()), state ->
+                (double) figure.applyAsLong(state)));
+    }
+}
