@@ -17,6 +17,8 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
+import io.totemic.storage.FileInventory;
+import io.totemic.storage.FrozenState;
 import io.totemic.storage.Headroom;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
@@ -82,9 +84,13 @@ public final class Replicas {
     @InternalApi
     public record Begin(CompletableFuture<Boolean> isNeeded) implements Command {}
 
-    /** Complete {@code records} with what encodes label and snapshot, after all commands that were answered so far. */
+    /** Complete {@code records} with the state after all commands that were answered so far. */
     @InternalApi
-    public record Export(CompletableFuture<Supplier<List<byte[]>>> records) implements Command {}
+    public record Export(CompletableFuture<Exported> records) implements Command {}
+
+    /** An encoded label, and a state that its receiver must close. {@code estimatedBytes} may be far off. */
+    @InternalApi
+    public record Exported(byte[] label, FrozenState state, long estimatedBytes) {}
 
     /** A replica as operators see it. {@code isDurable} is empty for one that has failed, or has not started. */
     @InternalApi
@@ -231,6 +237,8 @@ public final class Replicas {
     private volatile NodeSet configured = NodeSet.EMPTY;
     private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
     private volatile Supplier<PrimaryRule> primaryRule = () -> PrimaryRule.QUORATE;
+    private volatile Supplier<CompletableFuture<FileInventory>> inventory =
+            () -> CompletableFuture.completedFuture(FileInventory.EMPTY);
     private volatile Executor snapshotThreads;
     private volatile Runnable onMissing = () -> {};
     private volatile Consumer<RingId> onRingWanted = ring -> {};
@@ -344,7 +352,7 @@ public final class Replicas {
 
     /** Sends {@link Export}. The caller needs a timeout, since a replica may end before it reads that. */
     @InternalApi
-    public CompletableFuture<Supplier<List<byte[]>>> export(final String group) {
+    public CompletableFuture<Exported> export(final String group) {
         final Registration registration = oldestByGroup().get(group);
         if (registration == null) {
             return CompletableFuture.failedFuture(new IllegalStateException("it is closed"));
@@ -534,6 +542,18 @@ public final class Replicas {
     @InternalApi
     public RecordFiles files() {
         return files;
+    }
+
+    /** Sets what asks the members of the ring for their state files. */
+    @InternalApi
+    public void inventory(final Supplier<CompletableFuture<FileInventory>> question) {
+        inventory = question;
+    }
+
+    /** Asks the members of the ring for their state files. The caller needs a timeout, since there may be no ring. */
+    @InternalApi
+    public CompletableFuture<FileInventory> inventory() {
+        return inventory.get();
     }
 
     /** The configured nodes of the cluster. */

@@ -18,6 +18,8 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class Destruction<K, V> {
     private static final Duration ASKED_AGAIN_AFTER = Duration.ofMillis(250);
 
+    private static final String UNCONFIRMED = "not all nodes have confirmed in time that they have erased it";
+
     private final TimerScheduler<ReplicatedMap.Command<K, V>> timers;
     private final Repeater<?, ?, ?, ?> replica;
     private final Duration patience;
@@ -49,7 +51,7 @@ final class Destruction<K, V> {
 
     void onDue() {
         if (left.isNegative() || calls.stream().allMatch(call -> call.reply().isDone())) {
-            fail(Reason.NOT_READY, refusal);
+            fail(Reason.NOT_READY, refused.get() == asked ? refusal : UNCONFIRMED);
             return;
         }
         left = left.minus(ASKED_AGAIN_AFTER);

@@ -364,9 +364,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
     private void onObserved(final Observation<MapState> observation) {
         if (!observation.ended().isEmpty()) {
-            if (observation.ended().equals(Observation.DESTROYED)) {
+            if (observation.ended().startsWith(Observation.DESTROYED)) {
                 publish(Snapshot.nothing());
-                handles.forEach(handle -> handle.close(Observation.DESTROYED));
+                handles.forEach(handle -> handle.close(observation.ended()));
             }
             end(observation.ended());
         } else if (ended.isEmpty()) {

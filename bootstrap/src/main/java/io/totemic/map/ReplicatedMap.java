@@ -450,7 +450,11 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     /**
      * Erases the map on all nodes, with its files, and closes it there. A map that is opened under its name afterwards
-     * is a new one. Fails with {@link Reason#NOT_READY} unless all nodes are up and have it open within the patience.
+     * is a new one. Completes when each node has confirmed that its files are gone, so a power failure cannot undo it.
+     *
+     * <p>Fails with {@link Reason#NOT_READY}, and changes nothing, unless all nodes are up and have the map open within
+     * the patience. Fails with {@link Reason#UNKNOWN} if a node does not confirm; then open the map on all nodes, and
+     * call this again.
      */
     public CompletionStage<Done> destroy() {
         return calls.destroy();

@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
@@ -12,7 +13,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * The durable states of a cluster, without its identity and nodes. As a file, big-endian:
+ * What a backup contains: the durable states of a cluster, without its identity and nodes. The file, big-endian:
  *
  * <pre>
  * "TOTEMBAK", format i32 = 1, time i64, number of states i32
@@ -33,48 +34,39 @@ import java.util.zip.CheckedInputStream;
 @InternalApi
 public record Backup(long takenAtMs, List<Backup.State> states) {
 
-    static final int LABEL_FORMAT = 2;
+    static final long MAGIC = 0x544F_5445_4D42_414BL;
+    static final int FORMAT = 1;
+    static final int PIECE_BYTES = 64 * 1024;
 
-    private static final long MAGIC = 0x544F_5445_4D42_414BL;
-    private static final int FORMAT = 1;
+    private static final int LABEL_FORMAT = 2;
+    private static final int LABEL_BYTES_MAX = 4096;
 
-    /** One state, as its codec has encoded it. */
-    public record State(StateLabel label, byte[] snapshot) {}
+    /** One state, and the length that its codec has given it. */
+    public record State(StateLabel label, int snapshotBytes) {}
+
+    /** Receives the states of a file one by one. They are known to be intact only when the whole file has been read. */
+    @FunctionalInterface
+    public interface Receiver {
+        /** The snapshot can be read only during this call. */
+        void onState(long takenAtMs, StateLabel label, ByteSource snapshot) throws IOException;
+    }
 
     /** The label of a state that any cluster may use. */
     public static StateLabel labelOf(final String group, final Version version) {
         return new StateLabel(LABEL_FORMAT, version, 0, Optional.empty(), ReplicaSet.NONE, group);
     }
 
-    /** The file in parts, so that no snapshot is copied. */
-    public List<byte[]> encode() {
-        final List<byte[]> parts = new ArrayList<>();
-        parts.add(ByteBuffer.allocate(2 * (Long.BYTES + Integer.BYTES))
-                .putLong(MAGIC)
-                .putInt(FORMAT)
-                .putLong(takenAtMs)
-                .putInt(states.size())
-                .array());
-        for (final State state : states) {
-            final byte[] label = state.label.encode();
-            parts.addAll(List.of(bytesOf(label.length), label, bytesOf(state.snapshot.length), state.snapshot));
-        }
-        final CRC32C checksum = new CRC32C();
-        parts.forEach(checksum::update);
-        parts.add(bytesOf((int) checksum.getValue()));
-        return parts;
-    }
-
-    private static byte[] bytesOf(final int number) {
-        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    /** Like {@link #read}, only to check the file. */
+    public static Backup verify(final InputStream file) throws IOException {
+        return read(file, (takenAtMs, label, snapshot) -> {});
     }
 
     /**
-     * Reads a file to its end.
+     * Reads a file to its end, in pieces.
      *
      * @throws IOException unless it is a complete and intact backup
      */
-    public static Backup decode(final InputStream file) throws IOException {
+    public static Backup read(final InputStream file, final Receiver receiver) throws IOException {
         final CRC32C checksum = new CRC32C();
         final DataInputStream in = new DataInputStream(new CheckedInputStream(file, checksum));
         try {
@@ -88,7 +80,7 @@ public record Backup(long takenAtMs, List<Backup.State> states) {
             final long takenAtMs = in.readLong();
             final List<State> states = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
-                states.add(new State(StateLabel.decode(readPart(in), LABEL_FORMAT), readPart(in)));
+                states.add(readState(in, takenAtMs, receiver));
             }
             if ((int) checksum.getValue() != in.readInt() || in.read() >= 0) {
                 throw new IOException("the backup is damaged: it does not end with its checksum");
@@ -101,13 +93,42 @@ public record Backup(long takenAtMs, List<Backup.State> states) {
         }
     }
 
-    /** Allocates by what arrives, not by the stated length. */
-    private static byte[] readPart(final DataInputStream in) throws IOException {
-        final int length = in.readInt();
-        final byte[] part = in.readNBytes(length);
-        if (part.length < length) {
-            throw new EOFException();
+    private static State readState(final DataInputStream in, final long takenAtMs, final Receiver receiver)
+            throws IOException {
+        final StateLabel label = StateLabel.decode(readFully(in, readLength(in, LABEL_BYTES_MAX)), LABEL_FORMAT);
+        final int length = readLength(in, Integer.MAX_VALUE);
+        final int[] unread = {length};
+        final ByteSource snapshot = ByteSource.of(length, () -> {
+            try {
+                final byte[] piece = readFully(in, Math.min(PIECE_BYTES, unread[0]));
+                unread[0] -= piece.length;
+                return piece;
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        try {
+            receiver.onState(takenAtMs, label, snapshot);
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
         }
-        return part;
+        while (unread[0] > 0) {
+            unread[0] -= readFully(in, Math.min(PIECE_BYTES, unread[0])).length;
+        }
+        return new State(label, length);
+    }
+
+    private static int readLength(final DataInputStream in, final int most) throws IOException {
+        final int length = in.readInt();
+        if (length < 0 || length > most) {
+            throw new IllegalArgumentException("a part has " + length + " bytes");
+        }
+        return length;
+    }
+
+    private static byte[] readFully(final DataInputStream in, final int length) throws IOException {
+        final byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        return bytes;
     }
 }

@@ -26,6 +26,6 @@ public record Observation<S>(
         Capabilities capabilities,
         long ownAbsences,
         long otherAbsences) {
-    /** Why a replica has ended that has erased its state, as all others have. */
+    /** Why a replica has ended that has erased its state, as all others have. If that is in doubt, more follows. */
     public static final String DESTROYED = "it was destroyed";
 }

@@ -175,6 +175,9 @@ final class Reasons {
                             : ". " + has(shortage.absent()).replaceFirst("n", "N")
                                     + " no replica here; if that is for good, change the nodelist");
         }
+        if (shortage.restores().differ() || (shortage.restores().isAny() && !shortage.isLost())) {
+            return RestoreReasons.ofRefusal(shortage.restores(), awayIn(shortage));
+        }
         if (shortage.hasTooFewCopies()) {
             return "too few replicas are here, so one crash could lose a command"
                     + (shortage.absent().isEmpty() ? "" : ": " + has(shortage.absent()) + " none")

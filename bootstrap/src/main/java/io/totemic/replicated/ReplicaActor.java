@@ -16,7 +16,6 @@ import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Destroy;
-import io.totemic.replicated.ReplicatedStateMachine.Erased;
 import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
 import io.totemic.replicated.ReplicatedStateMachine.Fenced;
 import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
@@ -93,6 +92,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     /** Null if this replica stores nothing. */
     private final StateLog<S> log;
+
+    /** Null unless the state was destroyed. */
+    private Eraser<S, C, R> eraser;
 
     private boolean hasChanged;
     private boolean isMember;
@@ -230,9 +232,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 applyEffects();
             } else if (message instanceof OfNode<S, C, R> ofNode) {
                 StartingReplica.onNode(ofNode.command());
-            } else if (message instanceof Erased<S, C, R> erased) {
-                end(erased.outcome());
-                resources.close();
+            } else if (eraser != null) {
+                eraser.on(message).ifPresent(outcome -> {
+                    end(outcome);
+                    resources.close();
+                });
             }
             clients.sendReplies();
             return this;
@@ -343,7 +347,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (command instanceof Replicas.Begin begin) {
             begin.isNeeded().complete(core.onBegin(effects));
         } else if (command instanceof Replicas.Export export) {
-            admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), settings.states()));
+            admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), memory));
         } else if (command instanceof Replicas.Depart depart) {
             handOver.begin(depart.gone());
             core.onDepart(effects);
@@ -432,7 +436,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
         }
         ticks.keepRunning();
-        if (clients.takeChange() || hasChanged) {
+        if (eraser == null && (clients.takeChange() || hasChanged)) {
             hasChanged = false;
             publish();
         }
@@ -478,24 +482,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void erase(final ReplicaEffect.Erase effect) {
-        // The audience hears of it when the files are gone.
+        // The audience hears of it when the files of all nodes are gone.
         ended = Observation.DESTROYED;
         admission.end(ended);
         report.onDestroyed();
         resources.account().close();
         lives.close();
-        group.leave();
         local.discard();
-        getContext()
-                .pipeToSelf(
-                        resources.erase(group.name()),
-                        (done, failure) -> new Erased<>(
-                                failure != null
-                                        ? "it was destroyed, but its file remains: " + failure
-                                        : effect.isCertain()
-                                                ? Observation.DESTROYED
-                                                : "it was destroyed here while the ring changed, and may remain"
-                                                        + " on other nodes"));
+        eraser = new Eraser<>(getContext(), timers, effect.erasure(), group, line, resources);
     }
 
     @Override

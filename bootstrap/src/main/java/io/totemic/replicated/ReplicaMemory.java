@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
 import io.totemic.storage.Backlogs;
+import io.totemic.storage.FrozenState;
 import io.totemic.storage.Headroom;
 import io.totemic.storage.HeavyWork;
 import io.totemic.storage.StateCopies;
@@ -66,6 +67,11 @@ final class ReplicaMemory<S> {
                 writtenBytes);
         frozen.add(result);
         return result;
+    }
+
+    /** About the length of this state when it is encoded. */
+    long estimatedBytes(final S state) {
+        return codec.needsArray() ? arrayBytes : codec.estimatedBytes(state);
     }
 
     /** A command of this length was applied. */

@@ -125,7 +125,9 @@ final class ReplicaReport {
     }
 
     void onNewLife(final Shortage had) {
-        if (had.isLost() && had.isDurable()) {
+        if (had.restores().isAny()) {
+            REPLICA.info("{}: a new life begins from the latest backup; {}", group, RestoreReasons.of(had.restores()));
+        } else if (had.isLost() && had.isDurable()) {
             REPLICA.warn(
                     "{}: a new life begins from what can be read on the disks, what was done after that is lost",
                     group);

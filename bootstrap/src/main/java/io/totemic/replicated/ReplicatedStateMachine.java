@@ -177,7 +177,9 @@ public final class ReplicatedStateMachine {
 
     record Destroy<S, C, R>(Consumer<String> refusal) implements Command<S, C, R> {}
 
-    record Erased<S, C, R>(String outcome) implements Command<S, C, R> {}
+    record Erased<S, C, R>(Throwable failure) implements Command<S, C, R> {}
+
+    record ErasureOverdue<S, C, R>() implements Command<S, C, R> {}
 
     record NodeEnded<S, C, R>() implements Command<S, C, R> {}
 

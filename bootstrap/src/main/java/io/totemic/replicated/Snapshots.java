@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.core.Round;
+import io.totemic.storage.FrozenState;
 import io.totemic.storage.HeavyWork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -40,6 +40,7 @@ import io.totemic.storage.HeavyWork;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFile;
 import io.totemic.storage.RecordFiles;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -77,7 +78,13 @@ final class StartingReplica<S, C, R> {
         /** Erases the life and the file of this group. */
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
-            replicas.lives().store(group, LifeStore.Life.NONE, () -> forgotten.complete(Done.getInstance()));
+            replicas.lives().store(group, LifeStore.Life.NONE, () -> {
+                if (replicas.lives().isFailing()) {
+                    forgotten.completeExceptionally(new IOException("the file of lives cannot be written"));
+                } else {
+                    forgotten.complete(Done.getInstance());
+                }
+            });
             return turn == null
                     ? forgotten
                     : turn.submit(file -> {

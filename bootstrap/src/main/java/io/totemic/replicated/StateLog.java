@@ -12,6 +12,7 @@ import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
+import io.totemic.storage.FrozenState;
 import io.totemic.storage.RecordFiles;
 import java.io.IOException;
 import java.time.Duration;

@@ -7,6 +7,7 @@ package io.totemic.storage;
 import io.totemic.annotation.InternalApi;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
@@ -41,6 +42,9 @@ public interface Disk extends Executor {
 
     /** Whether there is a file of this name. */
     boolean exists(String name) throws IOException;
+
+    /** The names of all files. */
+    List<String> names() throws IOException;
 
     /** Opens a file, which is created if it does not exist. */
     File open(String name) throws IOException;

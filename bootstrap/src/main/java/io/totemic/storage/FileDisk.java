@@ -46,6 +46,13 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public List<String> names() throws IOException {
+        return NodeFolder.list(directory).stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
+    }
+
+    @Override
     public Disk.File open(final String name) throws IOException {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);

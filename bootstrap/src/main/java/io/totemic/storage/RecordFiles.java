@@ -6,6 +6,7 @@ package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The record files of a node, each of which has one user at a time. Safe from any thread. */
 @InternalApi
@@ -24,6 +26,8 @@ public final class RecordFiles {
 
     /** Leaves room for checksum and endings within the 255 bytes that file systems allow. */
     private static final int READABLE_CHARACTERS = 160;
+
+    private static final String ENDING = ".state";
 
     /** Something that is done with a file. */
     @FunctionalInterface
@@ -92,6 +96,7 @@ public final class RecordFiles {
 
     private final CompletableFuture<Disk> disk = new CompletableFuture<>();
     private final Map<String, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
+    private final CompletableFuture<Void> used = new CompletableFuture<>();
     private volatile List<Path> strays = List.of();
 
     /** Sets which files other node ids have left in the state directory. Call it before {@link #mount}. */
@@ -111,13 +116,43 @@ public final class RecordFiles {
 
     /** Queues for the file with this title, which may be any text. */
     public Turn take(final String title) {
+        used.complete(null);
         return new Turn(title);
+    }
+
+    /** Completes when a file is taken for the first time. */
+    public CompletionStage<Void> whenUsed() {
+        return used.minimalCompletionStage();
+    }
+
+    /** The names of the state files, whether or not they are in use. Fails if the disk cannot list them. */
+    public CompletionStage<List<String>> names() {
+        return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return ready.names().stream()
+                                .filter(name -> name.endsWith(ENDING))
+                                .toList();
+                    } catch (final IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                ready));
+    }
+
+    /** The title of the file with this name, if it can be told from the name. */
+    public static Optional<String> titleOf(final String name) {
+        final String readable = name.replaceFirst("-\\p{XDigit}{8}\\.state$", "");
+        final String ofMap = readable.replaceFirst("_", "/");
+        return Stream.of(readable, ofMap, readable.replace('_', ' '), ofMap.replace('_', ' '), ofMap.replace('_', '/'))
+                .filter(title -> nameOf(title).equals(name))
+                .findFirst();
     }
 
     /** A name that people recognise. The checksum tells titles apart that differ only in case or in other signs. */
     public static String nameOf(final String title) {
         final String readable = title.replaceAll("^\\W|[^\\w.-]", "_");
         return readable.substring(0, Math.min(readable.length(), READABLE_CHARACTERS)) + "-"
-                + HexFormat.of().toHexDigits(RecordFormat.checksum(title.getBytes(StandardCharsets.UTF_8))) + ".state";
+                + HexFormat.of().toHexDigits(RecordFormat.checksum(title.getBytes(StandardCharsets.UTF_8))) + ENDING;
     }
 }

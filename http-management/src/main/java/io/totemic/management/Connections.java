@@ -56,7 +56,9 @@ final class Connections {
 
     /** What handles the requests of one connection. */
     static Flow<HttpRequest, HttpResponse, ?> of(
-            final Function<HttpRequest, CompletionStage<HttpResponse>> handler, final Duration patience) {
+            final Function<HttpRequest, CompletionStage<HttpResponse>> handler,
+            final SendBuffers buffers,
+            final Duration patience) {
         return Flow.fromMaterializer((materializer, attributes) -> {
             final AtomicBoolean isAnswering = new AtomicBoolean();
             return Flow.<HttpRequest>create()
@@ -66,7 +68,8 @@ final class Connections {
                     .filter(Optional::isPresent)
                     .mapAsync(1, request -> {
                         isAnswering.set(true);
-                        return handler.apply(request.orElseThrow());
+                        return handler.apply(request.orElseThrow())
+                                .thenApply(response -> buffers.adaptTo(request.orElseThrow(), response));
                     })
                     .map(response -> {
                         // A stream may last, and is the last response on its connection.

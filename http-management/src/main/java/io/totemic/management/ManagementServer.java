@@ -22,6 +22,7 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -42,6 +43,7 @@ import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import org.apache.pekko.io.Inet;
 
 /**
  * The HTTP server of one node. It serves the routes of Totemic first, then those that other libraries have registered
@@ -210,15 +212,18 @@ public final class ManagementServer {
         final Duration patience = config.getDuration("totemic.management.request-patience");
         final Config own = config.getConfig("totemic.management.server")
                 .withValue("parsing.ssl-session-attribute", ConfigValueFactory.fromAnyRef(tls.isPresent()));
-        final ServerBuilder server = Http.get(system)
-                .newServerAt(host, port)
-                .withSettings(
-                        ServerSettings.create(own.atPath("pekko.http.server").withFallback(config)));
+        final ServerSettings configured =
+                ServerSettings.create(own.atPath("pekko.http.server").withFallback(config));
+        final SendBuffers buffers = new SendBuffers();
+        final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
+        configured.getSocketOptions().forEach(options::add);
+        final ServerBuilder server =
+                Http.get(system).newServerAt(host, port).withSettings(configured.withSocketOptions(options));
         final CompletionStage<ServerBinding> binding = tls.map(
                         engines -> server.enableHttps(ConnectionContext.httpsServer(
                                 () -> Connections.withDeadline(engines.create(), system, patience))))
                 .orElse(server)
-                .bindFlow(Connections.of(routes.handler(system), patience));
+                .bindFlow(Connections.of(routes.handler(system), buffers, patience));
         bindings.add(binding.toCompletableFuture());
         return binding.thenApply(ServerBinding::localAddress)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(host, port, failure)));

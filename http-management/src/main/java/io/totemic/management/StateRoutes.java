@@ -5,27 +5,22 @@
 package io.totemic.management;
 
 import io.totemic.Replicas;
-import io.totemic.replicated.Backup;
+import io.totemic.replicated.BackupWriter;
 import io.totemic.replicated.Backups;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,14 +32,12 @@ final class StateRoutes extends AllDirectives {
     /** Below the 20 s after which Pekko gives up a request. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final int CHUNK_BYTES = 64 * 1024;
-
     private final Replicas replicas;
     private final ViewQuestion question;
     private final WriteGuard guard;
     private final Executor blocking;
 
-    /** A backup is a copy of all state in memory, so only one is encoded at a time. */
+    /** A backup takes a thread while it reads the states, so only one does that at a time. */
     private final AtomicBoolean isBackingUp = new AtomicBoolean();
 
     StateRoutes(final Replicas replicas, final ViewQuestion question, final WriteGuard guard, final Executor blocking) {
@@ -74,7 +67,10 @@ final class StateRoutes extends AllDirectives {
     }
 
     Route backup() {
-        return at("backup", get(() -> guard.confidential(sender -> answer(() -> takeBackup(sender)))));
+        return at(
+                "backup",
+                get(() -> guard.confidential(sender -> parameterOptional(
+                        "partial", partial -> answer(() -> takeBackup(sender, partial.equals(Optional.of("true"))))))));
     }
 
     Route recovery() {
@@ -122,23 +118,17 @@ final class StateRoutes extends AllDirectives {
                 .orElseGet(() -> JsonAnswers.error(StatusCodes.NOT_FOUND, "no map " + map + " is open on this node"));
     }
 
-    private HttpResponse takeBackup(final String sender) {
+    private HttpResponse takeBackup(final String sender, final boolean mayBePartial) {
         if (isBackingUp.getAndSet(true)) {
             return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, "another backup is being taken");
         }
         try {
-            final Backup backup = Backups.take(replicas, BACKUP_TIMEOUT);
-            if (backup.states().isEmpty()) {
+            final BackupWriter backup = Backups.take(replicas, BACKUP_TIMEOUT, mayBePartial);
+            if (backup.stateCount() == 0) {
                 return JsonAnswers.error(StatusCodes.NOT_FOUND, "no durable state is open on this node");
             }
-            LOG.info(
-                    "A backup of {} states was taken over HTTP by {}",
-                    backup.states().size(),
-                    sender);
-            return HttpResponse.create()
-                    .withEntity(HttpEntities.createChunked(
-                            ContentTypes.APPLICATION_OCTET_STREAM,
-                            Source.from(backup.encode()).mapConcat(StateRoutes::chunksOf)));
+            LOG.info("A backup of {} states was taken over HTTP by {}", backup.stateCount(), sender);
+            return BackupDownload.of(backup);
         } catch (final IOException e) {
             return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, e.getMessage());
         } catch (final InterruptedException e) {
@@ -147,13 +137,6 @@ final class StateRoutes extends AllDirectives {
         } finally {
             isBackingUp.set(false);
         }
-    }
-
-    private static List<ByteString> chunksOf(final byte[] part) {
-        return IntStream.iterate(0, offset -> offset < part.length, offset -> offset + CHUNK_BYTES)
-                .mapToObj(
-                        offset -> ByteString.fromArrayUnsafe(part, offset, Math.min(CHUNK_BYTES, part.length - offset)))
-                .toList();
     }
 
     private Route recover(final String group, final String sender) {

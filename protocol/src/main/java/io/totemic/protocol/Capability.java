@@ -91,7 +91,12 @@ public enum Capability {
     /** The holder of a lock of a table can go on to share it. */
     LOCK_DOWNGRADES(24),
     /** A replica that has too little memory for the commands during a transfer tells the writers how much it has. */
-    PACED_TRANSFERS(26);
+    PACED_TRANSFERS(26),
+    /**
+     * Replicas confirm that they have erased a destroyed state, compare the backups from which they were restored, and
+     * begin a new life after a restore. Nodes tell each other which state files they have.
+     */
+    WHOLE_BACKUPS(27);
 
     private final int number;
 

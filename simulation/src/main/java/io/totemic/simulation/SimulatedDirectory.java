@@ -187,6 +187,11 @@ final class SimulatedDirectory {
         }
 
         @Override
+        public List<String> names() {
+            return List.copyOf(names.keySet());
+        }
+
+        @Override
         public Disk.File open(final String name) {
             return new OpenFile(this, names.computeIfAbsent(name, absent -> new Content()));
         }

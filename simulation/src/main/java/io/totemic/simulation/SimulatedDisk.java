@@ -253,7 +253,8 @@ final class SimulatedDisk {
                     changed.put(group, life);
                     scheduling.schedule(tookNs(), () -> {
                         if (!isClosed) {
-                            lives.put(group, life);
+                            // The real file is written by one thread, so no slow write brings an erased life back.
+                            lives.put(group, Life.NONE.equals(changed.get(group)) ? Life.NONE : life);
                             onStored.run();
                         }
                     });

@@ -60,6 +60,8 @@ final class Agreement {
     // Once all have reported.
     private Reports reports;
     private Majorities majorities;
+    private boolean isAdoption;
+    private Restores restores = Restores.NONE;
     private Predicate<Report> isUnrelated = report -> false;
 
     /**
@@ -113,6 +115,8 @@ final class Agreement {
                 // An adopted file may be any copy. It is used only where the cluster has no state of its own.
                 if (reports.any(report -> report.isKnown() && !report.isAdopted())) {
                     count(reports.disregarding(Report::isAdopted));
+                } else if (capabilities.has(Capability.WHOLE_BACKUPS)) {
+                    compareAdopted();
                 }
                 final Reports own = reports;
                 isUnrelated = own.unrelated().and(own.all()::contains);
@@ -124,6 +128,30 @@ final class Agreement {
                 }
             }
         }
+    }
+
+    private void compareAdopted() {
+        isAdoption = reports.any(Report::isAdopted);
+        restores = Restores.of(reports);
+        final Reports latest = restores.ofLatest(reports);
+        latest.all().stream().filter(Report::isAdopted).forEach(report -> received.put(report.member(), report));
+        count(latest);
+    }
+
+    /** The version of this member, which is the chosen one if both were restored from the same backup. */
+    Version versionOf(final GroupMember member, final Version own) {
+        return restores.isAny() && own.isKnown() && received.containsKey(member)
+                ? received.get(member).version()
+                : own;
+    }
+
+    boolean isRestore() {
+        return restores.isAny();
+    }
+
+    /** Whether the state was adopted or restored, and so begins a life above all that its earlier cluster has used. */
+    boolean isAdoption() {
+        return isAdoption;
     }
 
     /**
@@ -246,6 +274,10 @@ final class Agreement {
     /** Whether the members continue with the state that they have. */
     boolean isEnough() {
         if (missingDisks() > 0) {
+            return false;
+        }
+        // An absent node may have been restored from another backup.
+        if (restores.isAny() && !isAskedToBegin && (restores.differ() || !isEverybody())) {
             return false;
         }
         if (!isNewLife() || isAskedToBegin) {
@@ -382,11 +414,12 @@ final class Agreement {
                 round,
                 reports.nodesWhere(Report::isIntact),
                 reports.nodesWhere(report -> !report.isIntact()),
-                isLost(),
+                isLost() || restores.differ(),
                 isDurable(),
                 missingDisks(),
                 roster.nodes().minus(reports.present()),
-                isEnough() && hasTooFewCopies());
+                isEnough() && hasTooFewCopies(),
+                restores);
     }
 
     Version chosen() {

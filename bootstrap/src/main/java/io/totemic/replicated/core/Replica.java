@@ -317,7 +317,11 @@ public final class Replica {
     }
 
     private void send(final Effects<ReplicaEffect> out) {
-        outbox.send(standing == Standing.SERVING && !isGathering && catchUp.allowsRequests(rounds.memberCount()), out);
+        outbox.send(
+                standing == Standing.SERVING
+                        && !isGathering
+                        && catchUp.allowsRequests(rounds.members().size()),
+                out);
     }
 
     /** Refuses the requests that wait for a state if none can come. */
@@ -371,7 +375,8 @@ public final class Replica {
             // It has sent this before it knew, and is told that nobody has applied it.
             return;
         } else if (message instanceof ReplicaMessage.Destroy destroy && rounds.isCurrent(destroy.round())) {
-            out.add(new ReplicaEffect.Erase(!ring.isTransitional()));
+            out.add(new ReplicaEffect.Erase(
+                    new Erasure(destroy.round(), rounds.members(), ring.has(Capability.WHOLE_BACKUPS))));
             return;
         } else if (message instanceof ReplicaMessage.Depart) {
             departures.onSaid(sender);

@@ -161,12 +161,8 @@ public sealed interface ReplicaEffect
         void ask(Ask effect);
     }
 
-    /**
-     * Erase what is stored of the state, and end.
-     *
-     * @param isCertain whether all other replicas do so too
-     */
-    record Erase(boolean isCertain) implements ReplicaEffect {
+    /** Erase what is stored of the state, pass all further events to {@code erasure}, and end when that is over. */
+    record Erase(Erasure erasure) implements ReplicaEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.erase(this);

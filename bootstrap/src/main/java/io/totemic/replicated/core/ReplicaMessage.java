@@ -77,6 +77,9 @@ public sealed interface ReplicaMessage {
     /** The members of this round, which are on all nodes, erase their state and end. */
     record Destroy(Round round) implements ReplicaMessage {}
 
+    /** The sender has erased its file and its life after the {@link Destroy} of this round, or has failed to. */
+    record Erased(Round round, boolean isComplete) implements ReplicaMessage {}
+
     /**
      * Says who takes part in rounds, or who keeps them waiting. Such messages are sent only on rings with
      * {@link io.totemic.protocol.Capability#STANDING_ASIDE}, and a replica that stands aside still receives them.
@@ -125,6 +128,7 @@ public sealed interface ReplicaMessage {
         final boolean decidesNothing = this instanceof Open
                 || this instanceof Stored
                 || this instanceof Outrun
+                || this instanceof Erased
                 || this instanceof Notice
                 || (this instanceof Chunk chunk && !chunk.isLast());
         return decidesNothing ? Guarantee.AGREED : Guarantee.SAFE;
@@ -190,6 +194,11 @@ public sealed interface ReplicaMessage {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES).put((byte) 10), destroy.round)
                     .array();
         }
+        if (this instanceof Erased erased) {
+            return putRound(ByteBuffer.allocate(2 + ROUND_BYTES).put((byte) 21), erased.round)
+                    .put((byte) (erased.isComplete ? 1 : 0))
+                    .array();
+        }
         if (this instanceof Notice notice) {
             return NoticeCodec.encode(notice);
         }
@@ -248,6 +257,7 @@ public sealed interface ReplicaMessage {
                 case 7 -> new Stored(getRound(buffer), buffer.getLong());
                 case 10 -> new Destroy(getRound(buffer));
                 case 20 -> new Outrun(getRound(buffer), buffer.getLong());
+                case 21 -> new Erased(getRound(buffer), buffer.get() != 0);
                 default -> NoticeCodec.decode(bytes[0], buffer);
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {

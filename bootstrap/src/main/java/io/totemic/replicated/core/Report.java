@@ -52,6 +52,11 @@ record Report(
         return counting.set().cluster().isKnown();
     }
 
+    /** The same state under another version. */
+    Report at(final Version other) {
+        return new Report(member, other, isWitnessed, provenance, counting, List.of(), isOfAnotherLife);
+    }
+
     /** As if nothing of its file could be read. */
     Report disregarded() {
         return new Report(

@@ -318,8 +318,8 @@ final class Rounds {
         return held.heapBytes();
     }
 
-    int memberCount() {
-        return members.size();
+    List<GroupMember> members() {
+        return members;
     }
 
     /** Writers of an older build would not slow down for this, and outrun each new transfer too. */
@@ -471,7 +471,7 @@ final class Rounds {
         if (hasTooFewCopies) {
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
         }
-        if (agreement.isNewLife()) {
+        if (agreement.isNewLife() || agreement.isRestore()) {
             out.add(new ReplicaEffect.BeginLife(agreement.shortage()));
         }
         if (agreement.isFromNothing()) {
@@ -483,6 +483,7 @@ final class Rounds {
             goOn(out);
             return;
         }
+        version = agreement.versionOf(self, version);
         hasChosenState = version.equals(agreement.chosen());
         if (!agreement.isHeldByAll()) {
             catchUp.begin(agreement, !hasChosenState, out);
@@ -539,7 +540,7 @@ final class Rounds {
         custody.onInForce(agreement, ring.configuration());
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
-        final Version begun = agreement.isNewLife()
+        final Version begun = agreement.isNewLife() || agreement.isAdoption()
                 ? agreement.newLifeOf(version, decidedAt)
                 : version.inForceOn(ring.id().seq());
         // The round is an entry itself, so that states of two rings never have the same version.

@@ -17,6 +17,7 @@ import io.totemic.protocol.NodeSet;
  * @param missingDisks how many more durable replicas are needed before anything can be confirmed
  * @param absent nodes of the roster without a member; empty if the round has no roster
  * @param hasTooFewCopies whether they have the most recent state, but are no majority of the replicas
+ * @param restores the backups from which they were restored
  */
 public record Shortage(
         Round round,
@@ -26,4 +27,5 @@ public record Shortage(
         boolean isDurable,
         int missingDisks,
         NodeSet absent,
-        boolean hasTooFewCopies) {}
+        boolean hasTooFewCopies,
+        Restores restores) {}

@@ -30,6 +30,8 @@ public record Version(long life, long epoch, long index, long lineage) implement
     /** A frame of 64 KiB can contain about 5 000 entries. */
     private static final int ENTRIES_OF_A_FRAME_BITS = 14;
 
+    private static final int ROUND_BITS = 20;
+
     /** Length of an encoded version. */
     public static final int BYTES = 4 * Long.BYTES;
 
@@ -81,6 +83,23 @@ public record Version(long life, long epoch, long index, long lineage) implement
     /** Whether there is a state. */
     public boolean isKnown() {
         return epoch != 0;
+    }
+
+    /**
+     * The version with which this state is restored from a backup, at least so many places later. It names the backup
+     * in a way that all builds can store and report: its index is round, and its lineage is the time of the backup. Any
+     * other version looks like that with a probability of 2^-40.
+     */
+    public Version restored(final long takenAtMs, final long skipped) {
+        final long round = ((index + skipped) | ((1L << ROUND_BITS) - 1)) + 1;
+        return new Version(life, epoch, round, Math.max(1, takenAtMs & (-1L >>> ROUND_BITS)));
+    }
+
+    /** When the backup was taken, if {@link #restored} has made this version; otherwise 0. */
+    long backupMs() {
+        return Long.numberOfTrailingZeros(index) >= ROUND_BITS && Long.numberOfLeadingZeros(lineage) >= ROUND_BITS
+                ? lineage
+                : 0;
     }
 
     /** The same state, in force on that ring. */

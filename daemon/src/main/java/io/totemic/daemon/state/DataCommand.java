@@ -8,19 +8,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.daemon.ExitStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Backup;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,16 +73,33 @@ public final class DataCommand {
     }
 
     @Command(name = "backup", description = "Write all durable state of a running cluster to a file.")
-    int backup(@Mixin final NodeClient node, @Parameters(paramLabel = "FILE") final Path file) {
+    int backup(
+            @Mixin final NodeClient node,
+            @Parameters(paramLabel = "FILE") final Path file,
+            @Option(
+                            names = "--partial",
+                            description = "Leave out the states that the node cannot read, instead of failing.")
+                    final boolean mayBePartial) {
         return run(() -> {
             node.forEach("replicas", "", page -> page.forEach(this::warnIfLeftOut));
-            describe(download(node, file.toAbsolutePath()));
+            final Backup backup;
+            try (Progress progress = progress("Downloaded")) {
+                backup = BackupFetch.fetch(node, file.toAbsolutePath(), mayBePartial, progress, err()::println);
+            }
+            describe(backup);
         });
     }
 
     @Command(name = "verify", description = "Check a backup, and list what it contains.")
     int verify(@Parameters(paramLabel = "FILE") final Path file) {
-        return run(() -> describe(read(file)));
+        return run(() -> {
+            final Backup backup;
+            try (Progress progress = progress("Checked");
+                    InputStream in = open(file, progress)) {
+                backup = Backup.verify(in);
+            }
+            describe(backup);
+        });
     }
 
     @Command(name = "restore", description = "Put a backup into the state directory of a node of a new cluster.")
@@ -95,15 +108,18 @@ public final class DataCommand {
             @Parameters(index = "1", paramLabel = "DIRECTORY") final Path directory,
             @Option(names = "--node-id", paramLabel = "N", description = "Only for this node.") final Long nodeId) {
         return run(() -> {
-            final Backup backup = read(file);
             if (directory.endsWith("totemic-state")) {
                 throw new IOException("by default a node reads " + directory + "/<node id>: name that. If its state"
                         + " directory is set to this very folder, write " + directory + "/.");
             }
-            Restoration.restore(
-                    backup,
-                    directory.toAbsolutePath().normalize(),
-                    Optional.ofNullable(nodeId).map(NodeId::of));
+            final Backup backup;
+            try (Progress progress = progress("Restored");
+                    InputStream in = open(file, progress)) {
+                backup = Restoration.restore(
+                        in,
+                        directory.toAbsolutePath().normalize(),
+                        Optional.ofNullable(nodeId).map(NodeId::of));
+            }
             describe(backup);
             out().println("Restored into " + directory + ". Restore this file on all nodes, then start them.");
         });
@@ -141,36 +157,23 @@ public final class DataCommand {
         }
     }
 
-    /** An earlier backup under this name is replaced only by one that is complete and on disk. */
-    private static Backup download(final NodeClient node, final Path file) throws IOException {
-        if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException(file + " is not a regular file");
-        }
-        final Path partial = Files.createTempFile(file.getParent(), ".totemic-", ".partial");
-        try (InputStream body = node.send("GET", "backup");
-                FileOutputStream copy = new FileOutputStream(partial.toFile());
-                FileChannel folder = FileChannel.open(file.getParent())) {
-            body.transferTo(copy);
-            copy.getFD().sync();
-            final Backup backup = read(partial);
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
-            folder.force(true);
-            return backup;
-        } finally {
-            Files.deleteIfExists(partial);
-        }
+    private Progress progress(final String action) {
+        return new Progress(err(), Progress.isErrorATerminal(), action, System::nanoTime);
     }
 
-    private static Backup read(final Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return Backup.decode(in);
-        }
+    private static InputStream open(final Path file, final Progress progress) throws IOException {
+        progress.expect(Files.size(file));
+        return new WatchedStream(Files.newInputStream(file), (bytes, offset, length) -> progress.add(length));
+    }
+
+    private PrintWriter err() {
+        return specification.commandLine().getErr();
     }
 
     private void describe(final Backup backup) {
         out().println("Backup of " + Instant.ofEpochMilli(backup.takenAtMs()));
         backup.states().forEach(state -> out().println(
-                        "  " + state.label().group() + ": " + state.snapshot().length + " bytes"));
+                        "  " + state.label().group() + ": " + state.snapshotBytes() + " bytes"));
     }
 
     private int print(

@@ -57,6 +57,11 @@ final class NodeClient {
 
     /** The body of a successful response to a route below {@code /cluster}. */
     InputStream send(final String method, final String route) throws IOException {
+        return request(method, route).getInputStream();
+    }
+
+    /** The same response with its headers. */
+    HttpURLConnection request(final String method, final String route) throws IOException {
         final HttpURLConnection connection = prepare(route);
         connection.setRequestMethod(method);
         final int status;
@@ -66,7 +71,7 @@ final class NodeClient {
             throw new IOException("no node answers at " + node + ": " + e.getMessage(), e);
         }
         if (status < HttpURLConnection.HTTP_MULT_CHOICE) {
-            return connection.getInputStream();
+            return connection;
         }
         try (InputStream problem = connection.getErrorStream()) {
             final boolean isJson = problem != null

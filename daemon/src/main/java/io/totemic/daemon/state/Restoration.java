@@ -7,10 +7,10 @@ package io.totemic.daemon.state;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.StateFiles;
+import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Backup;
 import io.totemic.replicated.core.StateLabel;
-import io.totemic.replicated.core.Version;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.RecordFile;
@@ -19,6 +19,7 @@ import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StateLock;
 import io.totemic.storage.StoredState;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.agrona.IoUtil;
 
 /** Writes a backup into the directory of a new node, as adopted state: all of it, or nothing. */
 final class Restoration {
@@ -39,34 +39,40 @@ final class Restoration {
 
     private Restoration() {}
 
-    /** Without an id, the state is for whichever node starts on the directory. */
-    static void restore(final Backup backup, final Path directory, final Optional<NodeId> id) throws IOException {
+    /** Reads the file once. Without an id, the state is for whichever node starts on the directory. */
+    static Backup restore(final InputStream file, final Path directory, final Optional<NodeId> id) throws IOException {
         final List<NodeFolder> present = NodeFolder.allIn(directory);
         if (id.isEmpty() && present.size() > 1) {
             throw new IOException(directory + " has files of several nodes: choose one with --node-id");
         }
         final Optional<NodeId> known =
                 id.or(() -> present.stream().map(NodeFolder::node).findFirst());
-        final long epoch = backup.states().stream()
-                .mapToLong(state -> state.label().version().epoch())
-                .max()
-                .orElse(0);
-        if (known.isEmpty() && epoch > StateDirectory.timeOfDayMs()) {
-            throw new IOException("the backup is ahead of this host's clock: set the clock, or give --node-id");
-        }
-        requireOwnDirectory(directory);
-        Files.createDirectories(directory);
         final NodeFolder folder = new NodeFolder(directory, known.orElse(NodeId.of(1)));
-        final StateLock lock = StateLock.tryAcquire(directory, folder.node())
-                .orElseThrow(() ->
-                        new IOException("node " + folder.node() + " is running on " + directory + ": stop it first"));
-        try (lock) {
-            requireNew(folder);
-            if (known.isPresent()) {
-                raiseRingSequence(folder, epoch);
-            }
-            write(backup, folder, id.isEmpty());
+        requireOwnDirectory(directory);
+        if (folder.isInUse()) {
+            throw running(folder);
         }
+        requireNew(folder);
+        try (Scratch scratch = new Scratch()) {
+            scratch.createDirectories(directory);
+            final Path staging = scratch.add(() -> Files.createTempDirectory(directory, "restoring-"));
+            if (id.isEmpty()) {
+                Files.createFile(staging.resolve(folder.offer().getFileName()));
+            }
+            final Backup backup = Backup.read(
+                    new WatchedStream(file, (bytes, offset, length) -> scratch.check()),
+                    (takenAtMs, label, snapshot) -> write(staging, takenAtMs, label, snapshot));
+            // A node without a file for its ring sequence begins at the time of day.
+            if (known.isEmpty() && ringSequenceAfter(backup) > StateDirectory.timeOfDayMs()) {
+                throw new IOException("the backup is ahead of this host's clock: set the clock, or give --node-id");
+            }
+            scratch.commit(() -> install(staging, folder, known.isPresent() ? ringSequenceAfter(backup) : 0));
+            return backup;
+        }
+    }
+
+    private static IOException running(final NodeFolder folder) {
+        return new IOException("node " + folder.node() + " is running on " + folder.directory() + ": stop it first");
     }
 
     private static void requireOwnDirectory(final Path directory) throws IOException {
@@ -96,41 +102,50 @@ final class Restoration {
         }
     }
 
-    /** A replica does not serve a state from a later ring than its own. */
-    private static void raiseRingSequence(final NodeFolder folder, final long epoch) throws IOException {
-        final CheckedFile file = FileRingIdStore.fileOf(StateFiles.in(folder.directory()), folder.node());
-        if (file.read().map(ByteBuffer::getLong).orElseGet(StateDirectory::timeOfDayMs) < epoch) {
-            file.write(content -> content.putLong(epoch));
+    private static void write(
+            final Path staging, final long takenAtMs, final StateLabel taken, final ByteSource snapshot)
+            throws IOException {
+        // Nodes of older builds begin no new life after a restore. So skip the revisions that the old cluster may have
+        // used.
+        final long skipped = (ageMs(takenAtMs) + MARGIN_MS) * REVISIONS_PER_MS;
+        final StateLabel label = Backup.labelOf(taken.group(), taken.version().restored(takenAtMs, skipped));
+        final RecordFile file = new RecordFile(new FileDisk(staging, Runnable::run), RecordFiles.nameOf(label.group()));
+        try {
+            file.replace(label.format(), label.encode(), List.of(snapshot));
+        } finally {
+            file.close();
         }
     }
 
-    private static void write(final Backup backup, final NodeFolder folder, final boolean isForAnyNode)
-            throws IOException {
-        // The old cluster went on after the backup. Its revisions may be in use as fencing tokens, and must not repeat.
-        final long skipped =
-                (Math.max(0, System.currentTimeMillis() - backup.takenAtMs()) + MARGIN_MS) * REVISIONS_PER_MS;
-        final Path staging = Files.createTempDirectory(folder.directory(), "restoring-");
-        try {
-            if (isForAnyNode) {
-                Files.createFile(staging.resolve(folder.offer().getFileName()));
-            }
-            for (final Backup.State state : backup.states()) {
-                final Version taken = state.label().version();
-                final StateLabel label = Backup.labelOf(
-                        state.label().group(),
-                        new Version(taken.life(), taken.epoch(), taken.index() + skipped, taken.lineage()));
-                final RecordFile file =
-                        new RecordFile(new FileDisk(staging, Runnable::run), RecordFiles.nameOf(label.group()));
-                try {
-                    file.replace(label.format(), List.of(label.encode(), state.snapshot()));
-                } finally {
-                    file.close();
-                }
+    private static long ageMs(final long takenAtMs) {
+        return Math.max(0, System.currentTimeMillis() - takenAtMs);
+    }
+
+    /**
+     * A ring sequence above all that the old cluster has used, before or after the backup. Lives are such sequences, so
+     * this keeps revisions and the tokens of locks growing. Sequences begin at the time of day, and grow more slowly.
+     */
+    private static long ringSequenceAfter(final Backup backup) {
+        final long epoch = backup.states().stream()
+                .mapToLong(state -> state.label().version().epoch())
+                .max()
+                .orElse(0);
+        return Math.max(epoch + ageMs(backup.takenAtMs()), StateDirectory.timeOfDayMs());
+    }
+
+    /** Raises the ring sequence unless {@code ringSeq} is 0, and puts the states in their place. */
+    private static Path install(final Path staging, final NodeFolder folder, final long ringSeq) throws IOException {
+        final StateLock lock =
+                StateLock.tryAcquire(folder.directory(), folder.node()).orElseThrow(() -> running(folder));
+        try (lock) {
+            requireNew(folder);
+            final CheckedFile file = FileRingIdStore.fileOf(StateFiles.in(folder.directory()), folder.node());
+            if (file.read().map(ByteBuffer::getLong).orElse(0L) < ringSeq) {
+                file.write(content -> content.putLong(ringSeq));
             }
             Files.move(staging, folder.replicas(), StandardCopyOption.ATOMIC_MOVE);
             new FileDisk(folder.replicas(), Runnable::run).syncDirectory();
-        } finally {
-            IoUtil.delete(staging.toFile(), true);
+            return folder.replicas();
         }
     }
 }

@@ -16,12 +16,14 @@ import io.totemic.storage.StateDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,17 +60,17 @@ final class RestorationTest {
 
     @Test
     void shouldRestoreFromAClusterWhoseClockWasAhead() throws IOException {
-        final Backup.State state = Backup.decode(new ByteArrayInputStream(Files.readAllBytes(STORED)))
-                .states()
-                .get(0);
+
         final long ahead = StateDirectory.timeOfDayMs() + TimeUnit.DAYS.toMillis(400);
-        final Backup backup = new Backup(
-                0,
-                List.of(new Backup.State(
-                        Backup.labelOf(state.label().group(), new Version(ahead, ahead, 1, 1)), state.snapshot())));
-        assertThatThrownBy(() -> Restoration.restore(backup, directory, Optional.empty()))
+        final byte[] backup = Files.readAllBytes(STORED);
+        // The version follows the header of the file and the length of the label.
+        new Version(ahead, ahead, 1, 1).encode(ByteBuffer.wrap(backup).position(28));
+        final CRC32C checksum = new CRC32C();
+        checksum.update(backup, 0, backup.length - Integer.BYTES);
+        ByteBuffer.wrap(backup).putInt(backup.length - Integer.BYTES, (int) checksum.getValue());
+        assertThatThrownBy(() -> Restoration.restore(new ByteArrayInputStream(backup), directory, Optional.empty()))
                 .hasMessageContaining("--node-id");
-        Restoration.restore(backup, directory, Optional.of(NodeId.of(5)));
+        Restoration.restore(new ByteArrayInputStream(backup), directory, Optional.of(NodeId.of(5)));
         assertServes();
     }
 
@@ -79,12 +81,13 @@ final class RestorationTest {
             final byte[] changed = whole.clone();
             changed[at] ^= (byte) (1 << (at % 8));
             for (final byte[] wrong : List.of(changed, Arrays.copyOf(whole, at))) {
-                assertThatThrownBy(() -> Backup.decode(new ByteArrayInputStream(wrong)))
+                assertThatThrownBy(() -> Backup.verify(new ByteArrayInputStream(wrong)))
                         .isInstanceOf(IOException.class);
             }
         }
         final Path cut = Files.write(directory.resolve("cut"), Arrays.copyOf(whole, whole.length - 1));
         assertThat(DataCommandTest.run(1, "restore " + cut + " " + directory)).contains("truncated");
+        DataCommandTest.run(1, "restore " + cut + " " + directory.resolve("new/below"));
         assertThat(NodeFolder.list(directory)).containsExactly(cut);
     }
 

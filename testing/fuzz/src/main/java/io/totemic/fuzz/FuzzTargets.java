@@ -73,6 +73,7 @@ public final class FuzzTargets {
         targets.put("trace", TraceTarget::new);
         targets.put("recorder", RecordingTarget::new);
         targets.put("backup", BackupTarget::new);
+        targets.put("inventory", InventoryTarget::new);
         targets.put("scenario", ScenarioTarget::new);
         return targets;
     }

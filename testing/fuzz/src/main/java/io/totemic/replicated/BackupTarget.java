@@ -4,14 +4,20 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.Replicas;
 import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
+import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.core.Version;
+import io.totemic.storage.FrozenState;
+import io.totemic.storage.Headroom;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 
 /** A backup file, which may have been damaged on its way. */
 public final class BackupTarget implements FuzzTarget {
@@ -19,9 +25,15 @@ public final class BackupTarget implements FuzzTarget {
     @Override
     public boolean decode(final byte[] input) {
         try {
+            final Backup backup = Backup.read(
+                    new ByteArrayInputStream(input),
+                    (takenAtMs, label, snapshot) -> snapshot.takeUpTo(input.length / 2));
             Expect.that(
-                    bytesOf(Backup.decode(new ByteArrayInputStream(input))).length > 0,
-                    "a backup can be written again");
+                    backup.states().stream()
+                                    .mapToLong(Backup.State::snapshotBytes)
+                                    .sum()
+                            < input.length,
+                    "the states are part of their file");
             return true;
         } catch (final IOException refused) {
             Expect.that(refused.getMessage().contains("backup"), "an error says what is wrong");
@@ -31,14 +43,33 @@ public final class BackupTarget implements FuzzTarget {
 
     @Override
     public List<byte[]> seeds() {
-        final Backup.State state =
-                new Backup.State(Backup.labelOf("totemic.map/a", new Version(4, 8, 3, 7)), new byte[] {1, 2});
-        return List.of(bytesOf(new Backup(1, List.of())), bytesOf(new Backup(1, List.of(state, state))));
+        return List.of(bytesOf(List.of()), bytesOf(List.of(exported(), exported())));
     }
 
-    private static byte[] bytesOf(final Backup backup) {
+    private static Replicas.Exported exported() {
+        final Headroom headroom = new Headroom(1 << 30);
+        return new Replicas.Exported(
+                Backup.labelOf("totemic.map/a", new Version(4, 8, 3, 7)).encode(),
+                new FrozenState(
+                        () -> ByteSource.of(new byte[] {1, 2}),
+                        headroom.work.permit(timer -> {}),
+                        headroom.copies,
+                        true,
+                        0,
+                        0,
+                        0),
+                2);
+    }
+
+    private static byte[] bytesOf(final List<Replicas.Exported> states) {
         final ByteArrayOutputStream file = new ByteArrayOutputStream();
-        backup.encode().forEach(file::writeBytes);
+        try (BackupWriter writer = new BackupWriter(1, states, List.of())) {
+            for (Optional<byte[]> piece = writer.next(); piece.isPresent(); piece = writer.next()) {
+                file.writeBytes(piece.get());
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException("no state is given up here", e);
+        }
         return file.toByteArray();
     }
 

@@ -12,6 +12,7 @@ import io.totemic.systemtests.member.MemberCommand;
 import io.totemic.systemtests.outages.OutageMemberCommand;
 import io.totemic.systemtests.outages.OutagesScenario;
 import io.totemic.systemtests.outages.SteadyScenario;
+import io.totemic.systemtests.people.BackupScenario;
 import io.totemic.systemtests.people.PeopleScenario;
 import io.totemic.systemtests.people.StateUpgradeScenario;
 import io.totemic.systemtests.sick.DisksScenario;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "Checks and measures clusters of real processes on this host.",
         subcommands = {
+            BackupScenario.class,
             BlackoutScenario.class,
             DisksScenario.class,
             DnsScenario.class,

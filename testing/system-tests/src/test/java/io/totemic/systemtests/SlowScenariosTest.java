@@ -19,6 +19,7 @@ final class SlowScenariosTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "backup",
                 "dns",
                 "first-message --tries 50 --long-tries 2",
                 "flood --seconds 5",

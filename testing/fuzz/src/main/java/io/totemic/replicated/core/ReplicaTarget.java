@@ -93,6 +93,8 @@ public final class ReplicaTarget implements FuzzTarget {
                         new ReplicaMessage.Stalled(),
                         new ReplicaMessage.Aside(1),
                         new ReplicaMessage.Back(),
+                        new ReplicaMessage.Outrun(ROUND, 1000),
+                        new ReplicaMessage.Erased(ROUND, true),
                         new ReplicaMessage.Troubles(true, false)),
                 row(
                         new ReplicaMessage.Depart(),

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -152,12 +154,40 @@ final class MapReleasesTest {
                 .crash(3)
                 .runFor(A_WHILE);
         assertThat(destroyed).isDone();
-        if (!destroyed.isCompletedExceptionally()) {
-            final CompletionStage<String> found = openOnAll(cluster.start().awaitOneRing())
-                    .get(0)
-                    .read()
-                    .handle((map, failure) -> failure == null ? map.size() + " entries" : failure.getMessage());
-            assertThat(cluster.await(found, A_WHILE)).containsAnyOf("0 entries", "FORGOTTEN");
+        final CompletionStage<String> found = openOnAll(cluster.start().awaitOneRing())
+                .get(0)
+                .read()
+                .handle((map, failure) -> failure == null ? map.size() + " entries" : failure.getMessage());
+        if (destroyed.isCompletedExceptionally()) {
+            assertThatThrownBy(destroyed::join).hasMessageContaining("UNKNOWN");
+        } else {
+            assertThat(cluster.await(found, A_WHILE)).isEqualTo("0 entries");
         }
+    }
+
+    @SimulatedTest(seeds = 6)
+    void shouldStayDestroyedIfThePowerFailsAtOnce(final SimulatedCluster cluster) {
+        final ReplicatedMap<String, String> map = filled(cluster).get(0);
+        cluster.act(new Action.SlowDisk(NodeId.of(2), 50_000_000)).act(new Action.SlowDisk(NodeId.of(3), 50_000_000));
+        map.put("last", "");
+
+        cluster.await(map.destroy(), A_WHILE);
+
+        cluster.crash(1, 2, 3).heal().start().awaitOneRing();
+        assertThat(cluster.await(openOnAll(cluster).get(0).read(), A_WHILE).size())
+                .isZero();
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldNotConfirmItsDestructionWhileADiskHangs(final SimulatedCluster cluster) {
+        final List<ReplicatedMap<String, String>> maps = filled(cluster);
+        cluster.act(new Action.SlowDisk(NodeId.of(3), Duration.ofMinutes(5).toNanos()));
+
+        assertThatThrownBy(() -> cluster.await(maps.get(0).destroy(), A_WHILE))
+                .hasStackTraceContaining("UNKNOWN: not all nodes have confirmed");
+        cluster.runFor(Duration.ofSeconds(30));
+        assertThat(maps).allMatch(ReplicatedMap::isClosed);
+        assertThatThrownBy(() -> cluster.await(maps.get(1).get("a"), SOON))
+                .hasStackTraceContaining("may remain on node 3");
     }
 }

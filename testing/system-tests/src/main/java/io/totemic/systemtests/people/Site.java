@@ -160,6 +160,15 @@ final class Site extends Cluster {
                                 fileOf(node, ".hocon").toString())));
     }
 
+    /** Starts a main class, whose first argument is the file with the HOCON of this node. */
+    void startMain(final int node, final List<String> flagsAndClass, final List<String> further) {
+        final String[] words = Stream.of(
+                        flagsAndClass, List.of(fileOf(node, ".hocon").toString()), further)
+                .flatMap(List::stream)
+                .toArray(String[]::new);
+        start(node, on(node, Commands.java(words)));
+    }
+
     void killAll() throws InterruptedException {
         for (final int node : running()) {
             kill(node);

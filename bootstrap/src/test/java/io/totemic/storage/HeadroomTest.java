@@ -2,15 +2,12 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.replicated;
+package io.totemic.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.protocol.ByteSource;
-import io.totemic.storage.Backlogs;
-import io.totemic.storage.Headroom;
-import io.totemic.storage.HeavyWork;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,10 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.replicated;
+package io.totemic.storage;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.ByteSource;
-import io.totemic.storage.HeavyWork;
-import io.totemic.storage.StateCopies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +15,11 @@ import java.util.function.Supplier;
  * A state as it was at one moment, on its way to a file, a backup or another node. The replica continues meanwhile, and
  * {@link StateCopies} counts what only this state still keeps in memory. Safe from any thread.
  */
-final class FrozenState implements AutoCloseable {
+@InternalApi
+public final class FrozenState implements AutoCloseable {
 
     /** The state was dropped, because its memory was needed. */
-    static final class GivenUp extends UncheckedIOException {
+    public static final class GivenUp extends UncheckedIOException {
         private static final long serialVersionUID = 1L;
 
         private GivenUp() {
@@ -47,7 +47,7 @@ final class FrozenState implements AutoCloseable {
      * @param arrayBytes about the length of the array that its codec needs; 0 if it needs none
      * @param writtenBytesThen see {@link #onChanged}
      */
-    FrozenState(
+    public FrozenState(
             final Supplier<ByteSource> encoder,
             final HeavyWork.Permit permit,
             final StateCopies copies,
@@ -65,17 +65,17 @@ final class FrozenState implements AutoCloseable {
     }
 
     /** Completes when {@link #encode} may be called. Call it once. */
-    CompletableFuture<Void> awaitTurn() {
+    public CompletableFuture<Void> awaitTurn() {
         return permit.ask(arrayBytes);
     }
 
     /** Lets other states take their turn, although these bytes are still in use. */
-    void endTurn() {
+    public void endTurn() {
         permit.close();
     }
 
     /** The encoded state. This call and the source throw {@link GivenUp} once the state has been dropped. */
-    ByteSource encode() {
+    public ByteSource encode() {
         final ByteSource encoded = present(encoder).get();
         final int length = encoded.remainingBytes();
         synchronized (this) {
@@ -104,7 +104,7 @@ final class FrozenState implements AutoCloseable {
      * @param writtenBytes the heap that all commands so far may have filled
      * @return whether this state is still kept
      */
-    synchronized boolean onChanged(final long heapBytesNow, final long writtenBytes) {
+    public synchronized boolean onChanged(final long heapBytesNow, final long writtenBytes) {
         final boolean isKept = encoder != null || bytes != null;
         final long sharedBytes = Math.max(0, heapBytesNow - (writtenBytes - writtenBytesThen));
         outdated.set(isKept ? Math.max(0, heapBytes - sharedBytes) : 0);

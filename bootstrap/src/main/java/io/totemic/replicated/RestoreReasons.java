@@ -1,0 +1,41 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.protocol.NodeSet;
+import io.totemic.replicated.core.Restores;
+import java.time.Instant;
+import java.util.stream.Collectors;
+
+/** Tells people from which backups the nodes were restored. */
+final class RestoreReasons {
+
+    private RestoreReasons() {}
+
+    /** Why a restored state does not begin; {@code away} are the nodes without a replica. */
+    static String ofRefusal(final Restores restores, final NodeSet away) {
+        if (restores.differ()) {
+            return "the nodes were restored from different backups: " + of(restores)
+                    + ". Stop all nodes, run totemic state set-aside on each, and restore the same file on all."
+                    + " To continue with the latest of these backups instead, run totemic data recover";
+        }
+        return "it was restored, and begins when all nodes have opened it: " + of(restores) + ", and "
+                + (away.isEmpty() ? "another node has" : has(away))
+                + " no replica here. To begin without waiting, run totemic data recover";
+    }
+
+    static String of(final Restores restores) {
+        return restores.nodesByTime().entrySet().stream()
+                .map(each -> has(each.getValue())
+                        + (each.getKey() == 0
+                                ? " an adopted state that names no backup"
+                                : " the backup of " + Instant.ofEpochMilli(each.getKey())))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String has(final NodeSet nodes) {
+        return nodes.size() == 1 ? "node " + nodes + " has" : "nodes " + nodes + " have";
+    }
+}

@@ -1,0 +1,91 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.state;
+
+import io.totemic.replicated.Backup;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URLDecoder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.function.Consumer;
+
+/** Downloads a backup. An earlier one under its name is replaced only by one that is complete, checked and on disk. */
+final class BackupFetch {
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private BackupFetch() {}
+
+    static Backup fetch(
+            final NodeClient node,
+            final Path file,
+            final boolean mayBePartial,
+            final Progress progress,
+            final Consumer<String> warnings)
+            throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException(file + " is not a regular file");
+        }
+        try (Scratch scratch = new Scratch();
+                FileChannel folder = FileChannel.open(file.getParent())) {
+            final Path partial = scratch.add(() -> Files.createTempFile(file.getParent(), ".totemic-", ".partial"));
+            final Backup backup;
+            try (FileOutputStream copy = new FileOutputStream(partial.toFile())) {
+                final HttpURLConnection response = node.request("GET", mayBePartial ? "backup?partial=true" : "backup");
+                readHeaders(response, progress, warnings);
+                backup = download(response, new BufferedOutputStream(copy, BUFFER_BYTES), scratch, progress);
+                copy.getFD().sync();
+            }
+            scratch.commit(() -> {
+                Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+                folder.force(true);
+                return file;
+            });
+            return backup;
+        }
+    }
+
+    private static void readHeaders(
+            final HttpURLConnection response, final Progress progress, final Consumer<String> warnings) {
+        final long estimatedBytes = response.getHeaderFieldLong("Totemic-Estimated-Bytes", -1);
+        progress.expect(Math.max(0, estimatedBytes));
+        if (estimatedBytes < 0) {
+            warnings.accept("The node runs an older build, which backs up only the states that are open on it.");
+        }
+        final String leftOut = response.getHeaderField("Totemic-Left-Out");
+        if (leftOut != null) {
+            warnings.accept("The backup is partial: " + URLDecoder.decode(leftOut, StandardCharsets.UTF_8));
+        }
+    }
+
+    private static Backup download(
+            final HttpURLConnection response, final OutputStream copy, final Scratch scratch, final Progress progress)
+            throws IOException {
+        try (InputStream body = new WatchedStream(response.getInputStream(), (bytes, offset, length) -> {
+            scratch.check();
+            copy.write(bytes, offset, length);
+            progress.add(length);
+        })) {
+            final Backup backup = Backup.verify(body);
+            copy.flush();
+            return backup;
+        } catch (final IOException e) {
+            scratch.check();
+            throw new IOException(
+                    "the download has failed, and nothing was changed: " + e.getMessage()
+                            + ". If the node has broken it off, its log says why",
+                    e);
+        }
+    }
+}
