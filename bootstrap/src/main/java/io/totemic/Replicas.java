@@ -443,6 +443,7 @@ public final class Replicas {
         if (excessBytes > 0) {
             throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");
         }
+        budget.checkRoomToOpen(expected.size());
         expected.add(group);
         final AtomicBoolean isExpected = new AtomicBoolean(true);
         return () -> {

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Account implements AutoCloseable {
     private final StateBudget budget;
     private final String group;
+    private final boolean isDurable;
     private final int windowBytes;
     private final Runnable onTailTooLong;
     private final Alarm alarm = new Alarm();
@@ -20,7 +21,13 @@ public final class Account implements AutoCloseable {
     private boolean isServing;
     private boolean isClosed;
 
-    Account(final StateBudget budget, final String group, final int windowBytes, final Runnable onTailTooLong) {
+    Account(
+            final StateBudget budget,
+            final String group,
+            final boolean isDurable,
+            final int windowBytes,
+            final Runnable onTailTooLong) {
+        this.isDurable = isDurable;
         this.budget = budget;
         this.group = group;
         this.windowBytes = windowBytes;
@@ -76,12 +83,21 @@ public final class Account implements AutoCloseable {
         return isClosed ? 0 : budget.allowTail(this, tailBytes);
     }
 
+    /** The state is destroyed. */
+    public void erase() {
+        close(0);
+    }
+
     /** The replica has let go of its state. */
     @Override
     public void close() {
+        close(isDurable ? footprint.heapBytes() : 0);
+    }
+
+    private void close(final long storedBytes) {
         if (!isClosed) {
             isClosed = true;
-            budget.onClosed(this, isServing);
+            budget.onClosed(this, isServing, storedBytes);
         }
     }
 }

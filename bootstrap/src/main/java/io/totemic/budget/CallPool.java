@@ -8,7 +8,7 @@ import io.totemic.annotation.InternalApi;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** The memory for the pending calls of all maps of a node. Safe from any thread. */
+/** The memory for the pending calls of all maps and lock tables of a node. Safe from any thread. */
 @InternalApi
 public final class CallPool {
     /** A pool that is never full. */
@@ -20,7 +20,7 @@ public final class CallPool {
     private static final long BYTES_MIN = 32L * 1024 * 1024;
 
     /** About the memory that a call needs beside its keys and values. */
-    private static final long CALL_BYTES = 512;
+    private static final long CALL_BYTES = 850;
 
     /** A service whose pending calls are within this size is not refused because of other services. */
     private static final long RESERVE_BYTES = 32 * 1024;

@@ -45,6 +45,16 @@ public final class SendCredit implements AutoCloseable {
         change(() -> credits.giveBack(this, bytes));
     }
 
+    /** Whether so many bytes under way are a noticeable part of what all states of the node may send. */
+    public boolean isMuch(final long bytes) {
+        return bytes > budget.sendWindowBytes() / 64;
+    }
+
+    /** See {@link Credits#onStuck}. */
+    public void onStuck() {
+        change(() -> credits.onStuck(this));
+    }
+
     /** No command waits for credit any longer. */
     public void withdraw() {
         if (isWaiting) {

@@ -40,7 +40,10 @@ public final class StateBudget {
     public static final long UNLIMITED = Announcement.BYTES_MAX;
 
     /** About what a replica and its clients need while the state is empty. */
-    static final long REPLICA_BYTES = 16 * 1024;
+    static final long REPLICA_BYTES = 64 * 1024;
+
+    /** However small the budget is, a node may open so many states. */
+    private static final int STATES_MIN = 256;
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     private static final long BYTES_MIN = 1024 * 1024;
@@ -63,6 +66,7 @@ public final class StateBudget {
     private volatile long sendWindowBytes = UNLIMITED;
     private volatile long limitBytes = UNLIMITED;
     private long lockBytes;
+    private long requestBytes;
     private long refusals;
 
     /**
@@ -132,6 +136,16 @@ public final class StateBudget {
         return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= ledger.limitBytes() / 16;
     }
 
+    /** The same, if each node has as many requests for locks under way as this one. */
+    public synchronized boolean hasRoomBesideRequests(final long bytes) {
+        return hasRoomForLocks((requestBytes + bytes) * ledger.writers());
+    }
+
+    /** Requests for locks of this size were sent; negative if they were answered. */
+    public synchronized void onRequests(final long bytes) {
+        requestBytes += bytes;
+    }
+
     /** Counts a call that was refused at the limit of its state, for this reason. */
     public void onStateFull(final String group, final String reason) {
         final Runnable log;
@@ -158,6 +172,19 @@ public final class StateBudget {
         final Refusals refused = refusalsByGroup.computeIfAbsent(group, absent -> new Refusals());
         refused.count++;
         return refused;
+    }
+
+    /**
+     * Checks that one more state may be opened beside so many.
+     *
+     * @throws IllegalStateException if the states would use up the budget of this node although they are empty
+     */
+    public synchronized void checkRoomToOpen(final int open) {
+        if (open >= Math.max(STATES_MIN, ledger.ownBudget() / REPLICA_BYTES)) {
+            throw new IllegalStateException(open + " maps and lock tables are open, which is the most for a budget of "
+                    + Fill.of(ledger.ownBudget()) + ": close some, share one map among tenants, or raise the heap or "
+                    + SETTING);
+        }
     }
 
     /** Warns if the application has given a state a limit that the budget does not let it reach. */
@@ -198,11 +225,12 @@ public final class StateBudget {
      *
      * @param onTailTooLong runs on any thread when the replica must call {@link Account#allowTail}
      */
-    public Account open(final String group, final int windowBytes, final Runnable onTailTooLong) {
+    public Account open(
+            final String group, final boolean isDurable, final int windowBytes, final Runnable onTailTooLong) {
         final Account account;
         synchronized (this) {
             final long share = Math.max(WINDOW_MIN_BYTES, ledger.ownBudget() / 8 / (accounts.size() + 1));
-            account = new Account(this, group, (int) Math.min(windowBytes, share), onTailTooLong);
+            account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), onTailTooLong);
             accounts.add(account);
         }
         change(changed -> changed.onReplica(group, REPLICA_BYTES, 0));
@@ -242,7 +270,7 @@ public final class StateBudget {
         return Math.max(0, Math.min(ledger.ownBudget() / 2, ledger.ownBudget() - ledger.ownBytes()));
     }
 
-    void onClosed(final Account account, final boolean wasServing) {
+    void onClosed(final Account account, final boolean wasServing, final long storedBytes) {
         change(changed -> {
             accounts.remove(account);
             tails.remove(account);
@@ -250,6 +278,7 @@ public final class StateBudget {
             lockBytes -= lockBytesOf(account.footprint());
             changed.onReplica(
                     account.group(), -REPLICA_BYTES - account.footprint().heapBytes(), wasServing ? -1 : 0);
+            changed.onStored(account.group(), storedBytes);
         });
         onNews.run();
     }

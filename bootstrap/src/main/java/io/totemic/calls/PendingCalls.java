@@ -90,6 +90,11 @@ public final class PendingCalls {
             return reply;
         }
 
+        /** The call now waits in a replicated state, where the budget counts it instead of the shared pool. */
+        public void onReplicated() {
+            leavePool(this);
+        }
+
         /** Whether a thread waits for the reply, which then has no callbacks of the application. */
         public boolean isBlocking() {
             return isAdmitted != null;
@@ -282,7 +287,7 @@ public final class PendingCalls {
     private synchronized String whyFull() {
         return pool.isFull() && isWithinLimits()
                 ? "too many calls are pending on this node, at most " + pool.limitBytes()
-                        + " bytes for all maps together: wait for earlier ones"
+                        + " bytes for all maps and locks together: wait for earlier ones"
                 : TOO_MANY;
     }
 
@@ -340,8 +345,13 @@ public final class PendingCalls {
     private synchronized void discount(final Call<?> call) {
         count--;
         pendingBytes -= call.bytes;
+        leavePool(call);
+    }
+
+    private synchronized void leavePool(final Call<?> call) {
         if (call.countedIn != null) {
             call.countedIn.remove(call.bytes);
+            call.countedIn = null;
         }
     }
 

@@ -141,6 +141,10 @@ final class Caller {
         number = requestNumber;
     }
 
+    void onQueued() {
+        call.onReplicated();
+    }
+
     void onDowngradeOver() {
         if (isDowngrading) {
             downgradeOver.complete(Done.getInstance());

@@ -273,6 +273,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void onLifeCycle(final Command message) {
         if (message instanceof Attach attach) {
             handles.add(attach.calls());
+            attach.calls().shareMemory(node.replicas().stateBudget().calls());
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
         } else if (message instanceof Leaving) {
             vacate(NodeUsers.ENDED);
@@ -465,6 +466,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void onAnswered(final Answered answered) {
         room.onAnswered(answered.requestNumber(), answered.outcome());
+        final Claim claim = claims.get(answered.requestNumber());
+        if (answered.outcome() == Outcome.QUEUED && claim != null && claim.caller != null) {
+            claim.caller.onQueued();
+        }
         if (answered.requestNumber() == 0) {
             requests.onSettleAnswered();
             onNews();

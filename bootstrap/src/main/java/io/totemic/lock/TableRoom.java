@@ -4,7 +4,6 @@
  */
 package io.totemic.lock;
 
-import io.totemic.budget.SendCredit;
 import io.totemic.budget.StateBudget;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Outcome;
@@ -28,16 +27,14 @@ final class TableRoom implements AutoCloseable {
 
     private final StateBudget budget;
     private final String group;
-    private final SendCredit credit;
+
     private final Map<Long, Long> underWay = new HashMap<>();
-    private long bytesUnderWay;
+
     private String refusal = TABLE_IS_FULL;
 
     TableRoom(final StateBudget budget, final String group) {
         this.budget = budget;
         this.group = group;
-        // A request is small, so it never waits for its turn.
-        credit = budget.newCredit(() -> {});
     }
 
     /** A request that is sent must be passed to {@link #onAnswered}. */
@@ -47,11 +44,11 @@ final class TableRoom implements AutoCloseable {
             refusal = budget.onBudgetFull(group);
             return Verdict.REFUSE;
         }
-        if (!budget.hasRoomForLocks(bytesUnderWay + bytes) || !credit.take(bytes)) {
+        if (!underWay.isEmpty() && !budget.hasRoomBesideRequests(bytes)) {
             return Verdict.POSTPONE;
         }
         underWay.merge(number, bytes, Long::sum);
-        bytesUnderWay += bytes;
+        budget.onRequests(bytes);
         return Verdict.SEND;
     }
 
@@ -61,8 +58,7 @@ final class TableRoom implements AutoCloseable {
         if (bytes == null) {
             return;
         }
-        bytesUnderWay -= bytes;
-        credit.giveBack(bytes);
+        budget.onRequests(-bytes);
         if (outcome == Outcome.FULL) {
             refusal = TABLE_IS_FULL;
             budget.onStateFull(group, refusal);
@@ -76,6 +72,7 @@ final class TableRoom implements AutoCloseable {
 
     @Override
     public void close() {
-        credit.close();
+        underWay.values().forEach(bytes -> budget.onRequests(-bytes));
+        underWay.clear();
     }
 }

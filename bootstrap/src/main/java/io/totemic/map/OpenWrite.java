@@ -165,9 +165,9 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
         return writes.bytes();
     }
 
-    /** A result has at most one entry: the former one, or the one that a condition does not hold for. */
+    /** The entries, and the one that the result may have: the former one, or one that a condition does not hold for. */
     @Override
-    public long resultBytes(final MapState state) {
+    public long addedBytes(final MapState state) {
         long bytes = 0;
         for (final Change change : writes.changes()) {
             if (hints.wantsFormer() || change.condition().kind() != Condition.Kind.ANY) {
@@ -175,7 +175,7 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
                 bytes = Math.max(bytes, current == null ? 0 : current.value().length());
             }
         }
-        return bytes;
+        return bytes + (long) MapState.ENTRY_BYTES * writes.changes().size();
     }
 
     @Override

@@ -56,6 +56,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 public final class Repeater<S, C, R, M> {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
+    /** After so long without an answer, the credit of these commands goes to the other states of the node. */
+    private static final Duration STUCK_AFTER = Duration.ofSeconds(2);
+
     /** Also bounds the answers that all replicas remember for this node. */
     private static final int IN_FLIGHT_MAX = 4_096;
 
@@ -78,8 +81,8 @@ public final class Repeater<S, C, R, M> {
             return 0;
         }
 
-        /** About the size of the result in this state, which all replicas remember until a later command arrives. */
-        default long resultBytes(final S state) {
+        /** What else the command needs in this state, such as its result, which all replicas remember for a while. */
+        default long addedBytes(final S state) {
             return 0;
         }
 
@@ -145,6 +148,8 @@ public final class Repeater<S, C, R, M> {
 
     private record Resume<S, R>() implements Signal<S, R> {}
 
+    private record AnswerDue<S, R>(long answers) implements Signal<S, R> {}
+
     private record PatienceDue<S, R>(Patience.Due due) implements Signal<S, R> {}
 
     private final class Call {
@@ -180,6 +185,9 @@ public final class Repeater<S, C, R, M> {
     private Series series = new Series();
     private long sentUpTo;
     private int inFlight;
+    private long creditBytes;
+    private long answers;
+    private boolean isAnswerDue;
     private boolean isSendDue;
     private boolean isSeriesOver;
     private boolean hasProgressed;
@@ -365,9 +373,12 @@ public final class Repeater<S, C, R, M> {
         if (signal instanceof Answered<S, R> answered) {
             // Otherwise it is from before a supervisor restarted the actor.
             if (answered.series.equals(series)) {
-                credit.giveBack(answered.answers.stream()
+                final long returned = answered.answers.stream()
                         .mapToLong(each -> answered.sent.get(each.index()).creditBytes)
-                        .sum());
+                        .sum();
+                credit.giveBack(returned);
+                creditBytes -= returned;
+                answers++;
                 answered.answers.forEach(each -> onAnswer(answered.sent.get(each.index()).number, each.answer()));
             }
         } else if (signal instanceof SendDue<S, R>) {
@@ -376,6 +387,11 @@ public final class Repeater<S, C, R, M> {
             onObserved(observed.observation);
         } else if (signal instanceof Named<S, R> named) {
             onNamed(named.answer);
+        } else if (signal instanceof AnswerDue<S, R> due) {
+            isAnswerDue = false;
+            if (due.answers == answers) {
+                credit.onStuck();
+            }
         } else if (signal instanceof PatienceDue<S, R> due) {
             onPatienceOver(patience.onDue(due.due));
         } else {
@@ -451,6 +467,10 @@ public final class Repeater<S, C, R, M> {
         if (!lacksCredit) {
             credit.withdraw();
         }
+        if (!isAnswerDue && credit.isMuch(creditBytes)) {
+            isAnswerDue = true;
+            timers.startSingleTimer(AnswerDue.class, wrap.apply(new AnswerDue<>(answers)), STUCK_AFTER);
+        }
     }
 
     /** Returns false if a command waits for credit. */
@@ -467,17 +487,18 @@ public final class Repeater<S, C, R, M> {
             if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last || call.request.isHeld()) {
                 break;
             }
-            final long creditBytes = COMMAND_BYTES
+            final long wanted = COMMAND_BYTES
                     + call.request.bytes()
-                    + call.request.resultBytes(latest.view().state());
-            hasCredit = credit.take(creditBytes);
+                    + call.request.addedBytes(latest.view().state());
+            hasCredit = credit.take(wanted);
             if (!hasCredit) {
                 break;
             }
             sentUpTo = next.getKey();
             inFlight++;
             call.isInFlight = true;
-            sent.add(new Sent(sentUpTo, creditBytes));
+            creditBytes += wanted;
+            sent.add(new Sent(sentUpTo, wanted));
             commands.add(new Numbered<>(
                     name,
                     sentUpTo * REVISIONS_MAX + call.revisions,

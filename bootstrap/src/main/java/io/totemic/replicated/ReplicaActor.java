@@ -486,7 +486,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         ended = Observation.DESTROYED;
         admission.end(ended);
         report.onDestroyed();
-        resources.account().close();
+        resources.account().erase();
         lives.close();
         local.discard();
         eraser = new Eraser<>(getContext(), timers, effect.erasure(), group, line, resources);

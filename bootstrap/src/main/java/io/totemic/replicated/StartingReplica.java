@@ -141,7 +141,12 @@ final class StartingReplica<S, C, R> {
                 replicas,
                 replicas.register(group, context.messageAdapter(Replicas.Command.class, OfNode::new)),
                 settings.isDurable() ? replicas.files().take(group) : null,
-                replicas.stateBudget().open(group, settings.windowBytes(), () -> self.tell(new MemoryShort<>())));
+                replicas.stateBudget()
+                        .open(
+                                group,
+                                settings.isDurable(),
+                                settings.windowBytes(),
+                                () -> self.tell(new MemoryShort<>())));
         final ActorSystem<?> system = context.getSystem();
         memory = new ReplicaMemory<>(replicas.headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);

@@ -6,9 +6,11 @@ package io.totemic.budget.core;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Bounds the bytes that the states of one node have sent, and have had no answer to. No ledger counts these bytes yet.
@@ -27,6 +29,9 @@ public final class Credits<T> {
     /** Set aside for those who have come to the head of the line. */
     private final Map<T, Long> granted = new HashMap<>();
 
+    /** Senders that have long had no answer. What they have under way does not count against the others. */
+    private final Set<T> stuck = new HashSet<>();
+
     private long bytes;
 
     /** Whether the sender may send so many bytes now. If it may, they count until {@link #giveBack}. */
@@ -34,7 +39,7 @@ public final class Credits<T> {
         final long own = underWay.getOrDefault(sender, 0L);
         final boolean isItsTurn = granted.containsKey(sender);
         final boolean isAllowed = own > 0
-                ? line.isEmpty() && own + 2 * wanted <= windowBytes - bytes
+                ? line.isEmpty() && !stuck.contains(sender) && own + 2 * wanted <= windowBytes - bytes
                 : isItsTurn || wanted <= SMALL_BYTES || (line.isEmpty() && bytes < windowBytes);
         if (isAllowed) {
             withdraw(sender);
@@ -49,8 +54,16 @@ public final class Credits<T> {
     /** A command has been answered. */
     public void giveBack(final T sender, final long answered) {
         if (underWay.containsKey(sender)) {
+            bytes += stuck.remove(sender) ? underWay.get(sender) : 0;
             underWay.compute(sender, (same, own) -> own == answered ? null : own - answered);
             bytes -= answered;
+        }
+    }
+
+    /** The sender has long had no answer, as when its disks hang. It sends no more until it has one. */
+    public void onStuck(final T sender) {
+        if (underWay.containsKey(sender) && stuck.add(sender)) {
+            bytes -= underWay.get(sender);
         }
     }
 

@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * What one node knows of the memory of its cluster: the smallest budget, and what all states need together.
  *
  * <p>A state that serves on this node counts with its size here. Any other state counts with the greatest size that a
- * member has announced, because this node may have opened it late, or not at all.
+ * member has announced, because this node may have opened it late, or not at all. A durable state that was
+ * closed keeps its room.
  *
  * <p>Not thread-safe. Source: {@code docs/decisions/0098-one-budget-for-replicated-state.md}.
  */
@@ -33,8 +34,11 @@ public final class Ledger {
         private long heardBytes;
         private long announcedBytes;
 
+        /** The last known size of a durable state that was closed here, and may be opened again. */
+        private long storedBytes;
+
         private long countedBytes() {
-            return servingReplicas > 0 ? ownBytes : Math.max(ownBytes, heardBytes);
+            return servingReplicas > 0 ? ownBytes : Math.max(ownBytes, Math.max(heardBytes, storedBytes));
         }
 
         private long unannouncedBytes() {
@@ -122,9 +126,17 @@ public final class Ledger {
         final Row row = take(group);
         row.ownBytes += moreBytes;
         row.servingReplicas += moreServing;
+        row.storedBytes = row.servingReplicas > 0 ? 0 : row.storedBytes;
         ownBytes += moreBytes;
         // The other nodes must not count a state that is gone.
         isAnnouncementOwed |= row.ownBytes == 0 && row.announcedBytes > 0;
+        putBack(group, row);
+    }
+
+    /** A durable state of this size is closed, and remains in its file; 0 if the file is gone. */
+    public void onStored(final String group, final long bytes) {
+        final Row row = take(group);
+        row.storedBytes = bytes;
         putBack(group, row);
     }
 
@@ -206,6 +218,9 @@ public final class Ledger {
                 .mapToLong(states -> states.getOrDefault(group, 0L))
                 .max()
                 .orElse(0);
+        if (row.storedBytes > 0 && row.heardBytes > 0) {
+            row.storedBytes = row.heardBytes;
+        }
         putBack(group, row);
     }
 
@@ -225,7 +240,7 @@ public final class Ledger {
     private void putBack(final String group, final Row row) {
         usedBytes += row.countedBytes();
         unannouncedBytes += row.unannouncedBytes();
-        if (row.ownBytes == 0 && row.heardBytes == 0 && row.announcedBytes == 0 && row.servingReplicas == 0) {
+        if (row.countedBytes() == 0 && row.heardBytes == 0 && row.announcedBytes == 0 && row.servingReplicas == 0) {
             rows.remove(group);
         }
     }

@@ -34,10 +34,10 @@ public final class TableState {
     static final int QUEUE_BYTES = 4 * Long.BYTES + 1 + 2 * Integer.BYTES;
 
     /** About the memory that a lock needs, without its key and its requests. */
-    private static final int QUEUE_HEAP_BYTES = 250;
+    private static final int QUEUE_HEAP_BYTES = 400;
 
     /** About the memory that a request needs on the node of its owner. */
-    private static final int WISH_HEAP_BYTES = 750;
+    private static final int WISH_HEAP_BYTES = 1_100;
 
     /** The table without locks, before its first life. */
     public static final TableState EMPTY =

@@ -34,7 +34,7 @@ public final class MapState {
      * What an entry counts beside its key and value: about the memory that it needs. All builds must have the same
      * number, because it decides whether a map is full.
      */
-    static final int ENTRY_BYTES = 200;
+    public static final int ENTRY_BYTES = 200;
 
     /** What an entry with a lifetime needs more, for its place in an index. */
     private static final int LIFETIME_BYTES = 80;

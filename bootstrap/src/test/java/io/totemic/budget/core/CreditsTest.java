@@ -39,6 +39,20 @@ final class CreditsTest {
     }
 
     @Test
+    void shouldNotKeepOthersWaitingForASenderThatIsStuck() {
+        credits.take("stuck", 2 * WINDOW, WINDOW);
+        assertThat(credits.take("other", WINDOW / 2, WINDOW)).isFalse();
+
+        credits.onStuck("stuck");
+
+        assertThat(credits.take("stuck", 1, WINDOW)).isFalse();
+        assertThat(credits.grant(WINDOW)).containsExactly("other");
+        credits.remove("other");
+        credits.giveBack("stuck", 2 * WINDOW);
+        assertThat(takeAll("other", 1_000)).isEqualTo(50_000);
+    }
+
+    @Test
     void shouldServeLargeCommandsInTurn() {
         credits.take("first", WINDOW, WINDOW);
         assertThat(credits.take("second", WINDOW, WINDOW)).isFalse();

@@ -5,6 +5,7 @@
 package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.budget.BudgetUse;
 import io.totemic.lock.LockTable;
@@ -88,7 +89,7 @@ final class BudgetTest {
         final ReplicatedMap<Integer, byte[]> second =
                 openOnAll(cluster, "second").get(0);
 
-        assertThat(fill(cluster, first)).isEqualTo(99);
+        assertThat(fill(cluster, first)).isEqualTo(89);
 
         assertThat(refusalOf(cluster, second.put(0, VALUE)))
                 .get()
@@ -130,6 +131,52 @@ final class BudgetTest {
 
         IntStream.range(0, entries).forEach(key -> cluster.await(large.get(0).remove(key), A_WHILE));
         assertThat(fill(cluster, other)).isGreaterThanOrEqualTo(entries - 2);
+    }
+
+    @SimulatedTest(seeds = 1, from = 2)
+    void shouldKeepRoomForAClosedMapUntilItIsDestroyed(final SimulatedCluster cluster) {
+        start(cluster, BUDGET, BUDGET, BUDGET);
+        final List<ReplicatedMap<Integer, byte[]>> closed = openOnAll(cluster, "closed");
+        final ReplicatedMap<Integer, byte[]> other = openOnAll(cluster, "other").get(0);
+        fill(cluster, closed.get(0));
+        closed.forEach(map -> cluster.await(map.closeAsync(), A_WHILE));
+
+        assertThat(fill(cluster.runFor(SOON), other)).isLessThanOrEqualTo(3);
+
+        cluster.await(openOnAll(cluster, "closed").get(0).destroy(), A_WHILE);
+        assertThat(fill(cluster, other)).isGreaterThan(90);
+    }
+
+    @SimulatedTest(seeds = 1, from = 2)
+    void shouldWriteToAMapInMemoryWhileADurableOneWaitsForDisks(final SimulatedCluster cluster) {
+        start(cluster, BUDGET, BUDGET, BUDGET);
+        final ReplicatedMap<Integer, byte[]> durable =
+                openOnAll(cluster, "durable").get(0);
+        final ReplicatedMap<Integer, byte[]> inMemory = cluster.openOnEach(
+                        node -> ReplicatedMap.open(node, "memory", MapSettings.of(Integer.class, byte[].class)))
+                .on(1);
+        cluster.await(inMemory.read(), A_WHILE);
+        cluster.host(2).fillDisk();
+        cluster.host(3).fillDisk();
+        final CompletableFuture<?> hanging = durable.put(0, new byte[300_000]).toCompletableFuture();
+
+        cluster.runFor(SOON).await(inMemory.put(0, VALUE), SOON.multipliedBy(2));
+
+        assertThat(hanging).isNotDone();
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 1)
+    void shouldRefuseToOpenMoreMapsThanTheBudgetHolds(final SimulatedCluster cluster) {
+        start(cluster, BUDGET);
+        final List<Runnable> open = IntStream.range(0, 256)
+                .mapToObj(i -> cluster.totemic(1).replicas().expect("state " + i))
+                .toList();
+
+        assertThatThrownBy(() -> open(cluster, 1, "one more"))
+                .hasMessageContaining("256 maps and lock tables are open");
+
+        open.get(0).run();
+        cluster.await(open(cluster, 1, "one more").put(0, VALUE), A_WHILE);
     }
 
     @SimulatedTest(seeds = 4)
@@ -219,7 +266,7 @@ final class BudgetTest {
                 .filter(CompletableFuture::isDone)
                 .map(CompletableFuture::join)
                 .toList();
-        assertThat(refused).hasSizeBetween(100, 130).containsOnly(new Locks.NotHeld(LockTable.Reason.FULL));
+        assertThat(refused).hasSizeBetween(135, 150).containsOnly(new Locks.NotHeld(LockTable.Reason.FULL));
         assertThat(refused.get(0)).asString().contains("the budget for replicated state");
         cluster.await(((Locks.Held) first).release(), A_WHILE);
         assertThat(waiters.stream().map(waiter -> cluster.await(waiter, SOON)).filter(Locks.Held.class::isInstance))
