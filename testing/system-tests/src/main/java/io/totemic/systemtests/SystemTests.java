@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests;
 
+import io.totemic.systemtests.budget.BudgetScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Command;
         subcommands = {
             BackupScenario.class,
             BlackoutScenario.class,
+            BudgetScenario.class,
             DisksScenario.class,
             DnsScenario.class,
             FirstMessageScenario.class,

@@ -20,6 +20,7 @@ final class SlowScenariosTest {
     @ValueSource(
             strings = {
                 "backup",
+                "budget",
                 "dns",
                 "first-message --tries 50 --long-tries 2",
                 "flood --seconds 5",
