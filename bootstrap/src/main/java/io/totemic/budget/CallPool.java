@@ -5,15 +5,17 @@
 package io.totemic.budget;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.budget.core.Padding;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /** The memory for the pending calls of all maps and lock tables of a node. Safe from any thread. */
 @InternalApi
 public final class CallPool {
     /** A pool that is never full. */
     public static CallPool unlimited() {
-        return new CallPool(() -> Long.MAX_VALUE);
+        return new CallPool(() -> Long.MAX_VALUE, padding -> 0);
     }
 
     /** As much as one service alone may have pending, however small the budget is. */
@@ -26,9 +28,11 @@ public final class CallPool {
     private static final long RESERVE_BYTES = 32 * 1024;
 
     private final LongSupplier bytesMax;
+    private final ToLongFunction<Padding> paddingBytes;
     private final AtomicLong bytes = new AtomicLong();
 
-    CallPool(final LongSupplier bytesMax) {
+    CallPool(final LongSupplier bytesMax, final ToLongFunction<Padding> paddingBytes) {
+        this.paddingBytes = paddingBytes;
         this.bytesMax = bytesMax;
     }
 
@@ -49,11 +53,15 @@ public final class CallPool {
 
     /** A call of this size is pending. */
     public void add(final long callBytes) {
-        bytes.addAndGet(CALL_BYTES + callBytes);
+        bytes.addAndGet(heapBytesOf(callBytes));
     }
 
     /** A call of this size is over. */
     public void remove(final long callBytes) {
-        bytes.addAndGet(-CALL_BYTES - callBytes);
+        bytes.addAndGet(-heapBytesOf(callBytes));
+    }
+
+    private long heapBytesOf(final long callBytes) {
+        return CALL_BYTES + callBytes + paddingBytes.applyAsLong(Padding.NONE.plus(callBytes));
     }
 }

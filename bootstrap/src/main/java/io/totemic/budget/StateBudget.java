@@ -10,6 +10,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.budget.core.Announcement;
 import io.totemic.budget.core.Credits;
 import io.totemic.budget.core.Ledger;
+import io.totemic.budget.core.Padding;
 import io.totemic.budget.core.TailShares;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
@@ -60,11 +61,12 @@ public final class StateBudget {
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
     private final TailShares<Account> tails = new TailShares<>();
     private final Credits<SendCredit> credits = new Credits<>();
-    private final CallPool calls = new CallPool(this::callBytesMax);
+    private final CallPool calls = new CallPool(this::callBytesMax, this::bytesOf);
     private final Alarm alarm = new Alarm();
     private volatile Runnable onNews = () -> {};
     private volatile long sendWindowBytes = UNLIMITED;
     private volatile long limitBytes = UNLIMITED;
+    private volatile boolean hasOwnHeap;
     private long lockBytes;
     private long requestBytes;
     private long refusals;
@@ -76,6 +78,7 @@ public final class StateBudget {
      * @throws ConfigException if the setting is neither {@code auto} nor a size of at least 1 MiB
      */
     public void configure(final Config settings, final long heapBytes) {
+        hasOwnHeap = heapBytes > 0;
         if (settings.getString(SETTING).equals("auto")) {
             limitByHeap(heapBytes);
             return;
@@ -98,6 +101,7 @@ public final class StateBudget {
 
     /** Sets the default budget of a node with this heap, or with 0 for none of its own. */
     public void limitByHeap(final long heapBytes) {
+        hasOwnHeap = heapBytes > 0;
         limitTo(heapBytes == 0 ? UNLIMITED : heapBytes / 4);
     }
 
@@ -105,6 +109,11 @@ public final class StateBudget {
     public void limitTo(final long bytes) {
         change(changed -> changed.onOwnBudget(Math.min(UNLIMITED, bytes)));
         onNews.run();
+    }
+
+    /** The memory that this padding takes in the heap of this node. */
+    public long bytesOf(final Padding padding) {
+        return hasOwnHeap && !padding.equals(Padding.NONE) ? padding.bytes(HeapRegions.BYTES) : 0;
     }
 
     /** The use of the budget now. */

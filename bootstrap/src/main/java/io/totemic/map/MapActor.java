@@ -121,6 +121,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         this.timers = timers;
         this.codec = codec;
         replicas = node.replicas();
+        limit = new MapLimit(replicas.stateBudget(), ReplicatedMap.GROUP_PREFIX + name, settings.limitBytes());
 
         replica = new Repeater<>(
                 context,
@@ -130,10 +131,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                         node,
                         ReplicatedMap.GROUP_PREFIX + name,
                         new MapMachine(
-                                codec.indexed(MapState.EMPTY),
-                                settings.limitBytes(),
-                                key -> codec.key(key),
-                                codec::value),
+                                codec.indexed(MapState.EMPTY), limit::footprintOf, key -> codec.key(key), codec::value),
                         settings.replication(codec),
                         MapCodecs.RESULTS,
                         settings.patience(),
@@ -151,7 +149,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         timeout = settings.patience();
         final SchedulerClock clock = SchedulerClock.of(context.getSystem());
         ticks = new TickTimer<>(timers, clock, replica);
-        limit = new MapLimit(replicas.stateBudget(), ReplicatedMap.GROUP_PREFIX + name, settings.limitBytes());
+
         remembered = new RememberedEntries<>(timers, replica);
         sender = new Sender(replica, ticks, () -> role, limit, remembered, codec.hasSpellings());
         turns = new Turns<>(timers);

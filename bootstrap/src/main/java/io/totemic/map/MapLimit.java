@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.budget.Footprint;
 import io.totemic.budget.StateBudget;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.core.MapState;
@@ -23,7 +24,21 @@ final class MapLimit {
 
     /** The limit that the next write carries, so that all replicas decide the same. */
     long forWriteTo(final MapState state) {
-        return Math.min(ownLimitBytes, budget.roomFor(group) - (state.heapBytes() - state.bytes()));
+        return Math.min(ownLimitBytes, budget.roomFor(group) - (heapBytesOf(state) - state.bytes()));
+    }
+
+    /** The size of the map in this state. */
+    Footprint footprintOf(final MapState state) {
+        return new Footprint(
+                Footprint.Kind.MAP,
+                heapBytesOf(state),
+                state.bytes(),
+                ownLimitBytes,
+                state.entries().size());
+    }
+
+    private long heapBytesOf(final MapState state) {
+        return state.heapBytes() + budget.bytesOf(state.padding());
     }
 
     /** Counts a write after which the map would have had this size, and explains its refusal. */

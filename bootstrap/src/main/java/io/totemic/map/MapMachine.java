@@ -23,18 +23,18 @@ import java.util.function.Function;
 final class MapMachine implements InspectableMachine<MapState, MapCommand, MapResult> {
 
     private final MapState initial;
-    private final long limitBytes;
+    private final Function<MapState, Footprint> sizes;
     private final Function<Bytes, ?> keys;
     private final Function<Stored, ?> values;
 
-    /** The limit and the functions, which decode entries, are for operators. */
+    /** {@code keys} and {@code values} decode entries for operators. */
     MapMachine(
             final MapState initial,
-            final long limitBytes,
+            final Function<MapState, Footprint> sizes,
             final Function<Bytes, ?> keys,
             final Function<Stored, ?> values) {
         this.initial = initial;
-        this.limitBytes = limitBytes;
+        this.sizes = sizes;
         this.keys = keys;
         this.values = values;
     }
@@ -74,12 +74,7 @@ final class MapMachine implements InspectableMachine<MapState, MapCommand, MapRe
 
     @Override
     public Footprint footprintOf(final MapState state) {
-        return new Footprint(
-                Footprint.Kind.MAP,
-                state.heapBytes(),
-                state.bytes(),
-                limitBytes,
-                state.entries().size());
+        return sizes.apply(state);
     }
 
     private Content.MapEntry describe(final Bytes key, final Stored stored, final long tick) {

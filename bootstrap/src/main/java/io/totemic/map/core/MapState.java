@@ -4,6 +4,7 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.budget.core.Padding;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.util.Comparator;
@@ -27,8 +28,8 @@ import org.pcollections.TreePSet;
 public final class MapState {
 
     /** A map without entries, before the first tick. */
-    public static final MapState EMPTY =
-            new MapState(TreePMap.empty(), TreePSet.empty(), TreePSet.empty(), 0, 0, Notes.of(Spellings.NONE));
+    public static final MapState EMPTY = new MapState(
+            TreePMap.empty(), TreePSet.empty(), TreePSet.empty(), 0, Padding.NONE, 0, Notes.of(Spellings.NONE));
 
     /**
      * What an entry counts beside its key and value: about the memory that it needs. All builds must have the same
@@ -56,6 +57,7 @@ public final class MapState {
     private final TreePSet<Ending> endings;
     private final TreePSet<Bytes> owned;
     private final long bytes;
+    private final Padding padding;
     private final long tick;
     private final Notes notes;
 
@@ -64,12 +66,14 @@ public final class MapState {
             final TreePSet<Ending> endings,
             final TreePSet<Bytes> owned,
             final long bytes,
+            final Padding padding,
             final long tick,
             final Notes notes) {
         this.entries = entries;
         this.endings = endings;
         this.owned = owned;
         this.bytes = bytes;
+        this.padding = padding;
         this.tick = tick;
         this.notes = notes;
     }
@@ -79,9 +83,11 @@ public final class MapState {
         TreePSet<Ending> endings = TreePSet.empty();
         TreePSet<Bytes> owned = TreePSet.empty();
         long bytes = 0;
+        Padding padding = Padding.NONE;
         for (final Map.Entry<Bytes, Stored> entry : entries.entrySet()) {
             final Stored stored = entry.getValue();
             bytes += bytesOf(entry.getKey(), stored);
+            padding = padding.plus(entry.getKey().length()).plus(stored.value().length());
             if (isTimed(stored)) {
                 endings = endings.plus(new Ending(stored.endsAtTick(), entry.getKey()));
             }
@@ -89,7 +95,7 @@ public final class MapState {
                 owned = owned.plus(entry.getKey());
             }
         }
-        return new MapState(TreePMap.fromSortedMap(entries), endings, owned, bytes, tick, EMPTY.notes);
+        return new MapState(TreePMap.fromSortedMap(entries), endings, owned, bytes, padding, tick, EMPTY.notes);
     }
 
     /**
@@ -106,7 +112,7 @@ public final class MapState {
     }
 
     private MapState with(final Notes newNotes) {
-        return new MapState(entries, endings, owned, bytes, tick, newNotes);
+        return new MapState(entries, endings, owned, bytes, padding, tick, newNotes);
     }
 
     private static long bytesOf(final Bytes key, final Stored stored) {
@@ -126,6 +132,11 @@ public final class MapState {
     /** About the memory that the map needs. */
     public long heapBytes() {
         return bytes + (long) LIFETIME_BYTES * (endings.size() + owned.size());
+    }
+
+    /** What its long keys and values waste beside {@link #heapBytes}. */
+    public Padding padding() {
+        return padding;
     }
 
     /** Length of all keys and values. */
@@ -226,13 +237,16 @@ public final class MapState {
         TreePSet<Ending> newEndings = endings;
         TreePSet<Bytes> newOwned = owned;
         long newBytes = bytes;
+        Padding newPadding = padding;
         if (before != null) {
             newBytes -= bytesOf(key, before);
+            newPadding = newPadding.minus(key.length()).minus(before.value().length());
             newEndings = isTimed(before) ? newEndings.minus(new Ending(before.endsAtTick(), key)) : newEndings;
             newOwned = before.owner() == null ? newOwned : newOwned.minus(key);
         }
         if (after != null) {
             newBytes += bytesOf(key, after);
+            newPadding = newPadding.plus(key.length()).plus(after.value().length());
             newEndings = isTimed(after) ? newEndings.plus(new Ending(after.endsAtTick(), key)) : newEndings;
             newOwned = after.owner() == null ? newOwned : newOwned.plus(key);
         }
@@ -250,6 +264,7 @@ public final class MapState {
                 newEndings,
                 newOwned,
                 newBytes,
+                newPadding,
                 tick,
                 isVisible ? notes.afterChange(key, index, newBytes) : notes);
     }
@@ -282,7 +297,8 @@ public final class MapState {
         if (next.number() != tick + 1) {
             return new Outcome(this, new MapResult.Ticked(false));
         }
-        MapState left = new MapState(entries, endings, owned, bytes, next.number(), notes.atTick(next.number()));
+        MapState left =
+                new MapState(entries, endings, owned, bytes, padding, next.number(), notes.atTick(next.number()));
         while (!left.endings.isEmpty() && left.endings.first().tick() <= next.number()) {
             final Bytes key = left.endings.first().key();
             left = left.replace(key, left.entries.get(key), null, false);

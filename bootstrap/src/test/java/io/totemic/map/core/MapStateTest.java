@@ -6,6 +6,7 @@ package io.totemic.map.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.budget.core.Padding;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -191,6 +192,20 @@ final class MapStateTest {
             write(ONE, put("b", "1", Condition.ANY));
         }
         assertThat(map.changedSince(before)).isEqualTo(Optional.empty());
+    }
+
+    @Test
+    void shouldCountWhatALongValueWastesInRegions() {
+        final Change large = put("a", "1".repeat(600 * 1024 - 16), Condition.ANY);
+        map = map.write(new MapCommand.Write(List.of(large), Long.MAX_VALUE), ONE, new Place(1, ++place))
+                .state();
+
+        assertThat(map.padding())
+                .isEqualTo(new Padding(424 * 1024, 0))
+                .isEqualTo(MapState.of(map.entries(), 0).padding());
+
+        write(ONE, put("a", "short", Condition.ANY));
+        assertThat(map.padding()).isEqualTo(Padding.NONE);
     }
 
     @Test

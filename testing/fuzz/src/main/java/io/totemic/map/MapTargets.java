@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.budget.Footprint;
 import io.totemic.fuzz.CodecTarget;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
@@ -28,7 +29,7 @@ public final class MapTargets {
     private static final Place VERSION = new Place(4, 7);
     private static final Place PLACE = new Place(4, 8);
     private static final MapMachine MACHINE =
-            new MapMachine(MapState.EMPTY, MapSettings.LIMIT_BYTES, key -> key, stored -> stored);
+            new MapMachine(MapState.EMPTY, state -> Footprint.NONE, key -> key, stored -> stored);
 
     private static final MapCommand.Write FIRST = new MapCommand.Write(
             List.of(
