@@ -4,6 +4,8 @@
  */
 package io.totemic;
 
+import io.totemic.cpg.core.Lag;
+import io.totemic.protocol.group.Payload;
 import io.totemic.annotation.InternalApi;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
@@ -120,6 +122,20 @@ public final class ByteGroup {
     @InternalApi
     public void multicastOnCredit(final List<byte[]> payloads, final Runnable receipt) {
         sends.send(new Cpg.MulticastOnCredit(self, payloads, receipt));
+    }
+
+    /** See {@link Cpg.MulticastPart}. */
+    @InternalApi
+    public CompletionStage<SendResult> multicastPart(final Payload part) {
+        final CompletableFuture<SendResult> result = requests.failingAtEnd();
+        cpg.tell(new Cpg.MulticastPart(self, part, result));
+        return result;
+    }
+
+    /** Says how far the member is behind with events that it has acknowledged but still keeps. */
+    @InternalApi
+    public void lagging(final Lag lag) {
+        cpg.tell(new Cpg.Lagging(self, lag));
     }
 
     /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */

@@ -13,7 +13,8 @@ import java.util.Map;
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
     private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of());
-    private volatile boolean isWillKept;
+    private volatile ClientBudget clients = new ClientBudget(0);
+private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
 
@@ -42,6 +43,16 @@ public final class HostConditions {
     /** Whether the other nodes will be told when this process ends. */
     public boolean isWillKept() {
         return isWillKept;
+    }
+
+    /** Sets the limit of {@link #clients()}; called before any client is served. */
+    public void limitClients(final long limitBytes) {
+        clients = new ClientBudget(limitBytes);
+    }
+
+    /** The memory for the clients of the node. */
+    public ClientBudget clients() {
+        return clients;
     }
 
     /** From now on, the node is ready only while it serves Corosync's clients. */

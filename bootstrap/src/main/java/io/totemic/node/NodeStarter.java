@@ -57,7 +57,8 @@ public final class NodeStarter {
             CoordinatedShutdown.PhaseClusterShutdown(),
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
 
-    private static final String STARTED_BEFORE = "the node can be started only once";
+    private static final String CLIENT_BUDGET = "totemic.clients.budget";
+private static final String STARTED_BEFORE = "the node can be started only once";
 
     private final ActorSystem<?> system;
     private final Executor callbacks;
@@ -96,6 +97,10 @@ public final class NodeStarter {
         callbacks = Callbacks.of(system);
         node = new NodeFacade(this::self, protocolActors, terminated, side, replicas);
         node.watchLinks(journal.host()::links);
+        final Config config = system.settings().config();
+        if (config.hasPath(CLIENT_BUDGET)) {
+            journal.host().limitClients(config.getBytes(CLIENT_BUDGET));
+        }
         if (!isGiven) {
             // For replicas that are opened before the start has read the settings.
             replicas.stateBudget().limitByHeap(Runtime.getRuntime().maxMemory());

@@ -4,6 +4,8 @@
  */
 package io.totemic.cpg;
 
+import io.totemic.cpg.core.Lag;
+import io.totemic.protocol.group.Payload;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.cpg.core.Subscription;
 import io.totemic.protocol.ProtocolMessage;
@@ -112,6 +114,13 @@ public final class Cpg {
      * @param receipt run on the ring loop when these and all earlier ones no longer wait
      */
     public record MulticastOnCredit(GroupMember member, List<byte[]> payloads, Runnable receipt) implements Sending {}
+
+    /** A part of a large message, answered as {@code ClosedGroups.onPart} says. Nothing of the member may wait. */
+    public record MulticastPart(GroupMember member, Payload part, CompletableFuture<SendResult> result)
+            implements Command {}
+
+    /** How far the member is behind has changed. */
+    public record Lagging(GroupMember member, Lag lag) implements Command {}
 
     /** There is capacity for the messages that a member has sent on credit. */
     record CapacityReturned(GroupMember member) implements Command {}

@@ -110,6 +110,16 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     sendWaiting(m.member());
                     return applied();
                 })
+                .onMessage(Cpg.MulticastPart.class, m -> {
+                    final long ticket = nextTicket++;
+                    tickets.put(ticket, m.result());
+                    core.onPart(m.member(), m.part(), ticket, effects);
+                    return applied();
+                })
+                .onMessage(Cpg.Lagging.class, m -> {
+                    core.onLag(m.member(), m.lag(), effects);
+                    return applied();
+                })
                 .onMessage(Cpg.Consumed.class, m -> {
                     core.onConsumed(m.member(), m.bytes(), time.nowNs(), effects);
                     return applied();
@@ -157,6 +167,8 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     clients.forEach((member, client) -> {
                         if (m.owner().equals(client.owner())) {
                             core.onDied(member, effects);
+                            // Frees what it has sent on credit now; its leave may take long.
+                            sendWaiting(member);
                         }
                     });
                     return applied();
@@ -231,6 +243,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             return applied();
         }
         final GroupMember member = core.onJoin(join.group(), join.processId(), join.windowBytes(), effects);
+        if (join.listener() instanceof PartListener) {
+            core.onTakingParts(member);
+        }
         clients.put(member, new Client(join));
         if (join.owner() != null) {
             getContext().watchWith(join.owner(), new Cpg.OwnerEnded(join.owner()));
@@ -386,8 +401,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     @Override
     public void throttle(final CpgEffect.Throttle effect) {
-        if (effect.isThrottled()) {
-            CPG.warn(
+        if (effect.isThrottled() && effect.backlogBytes() == 0) {
+            CPG.warn("Unread events have filled the budget for clients, some for {}: throttling the ring", effect.slowest());
+        } else if (effect.isThrottled()) {
+CPG.warn(
                     "{} bytes wait for slow members, most for {}: throttling the ring",
                     effect.backlogBytes(),
                     effect.slowest());

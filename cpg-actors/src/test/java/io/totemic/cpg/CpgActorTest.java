@@ -4,6 +4,9 @@
  */
 package io.totemic.cpg;
 
+import io.totemic.cpg.core.Lag;
+import java.nio.ByteBuffer;
+import io.totemic.protocol.group.Payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.cpg.core.CpgMessage;
@@ -92,7 +95,9 @@ class CpgActorTest {
                 new Cpg.Fence(member, fence -> {}),
                 new Cpg.FencePassed(new Cpg.Fence(member, fence -> {}), Optional.empty()),
                 new Cpg.Consumed(member, 1),
-                new Cpg.AwaitCapacity(member, new CompletableFuture<>()),
+new Cpg.MulticastPart(member, Payload.part(ByteBuffer.allocate(1), 1, 2 << 20), new CompletableFuture<>()),
+new Cpg.Lagging(member, Lag.GROUP),
+new Cpg.AwaitCapacity(member, new CompletableFuture<>()),
                 new Cpg.GetGroups(new CompletableFuture<>()),
                 new Cpg.GetCounters(new CompletableFuture<>()),
                 new Cpg.LookAfterStalled(),

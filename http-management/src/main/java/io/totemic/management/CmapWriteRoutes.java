@@ -81,7 +81,8 @@ final class CmapWriteRoutes extends AllDirectives {
             case DONE -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
             case NO_SUCH_KEY -> JsonAnswers.error(StatusCodes.NOT_FOUND, "there is no key " + key);
             case READ_ONLY -> JsonAnswers.error(StatusCodes.FORBIDDEN, key + " is read-only");
-            case WRONG_KEY ->
+            case NO_ROOM -> JsonAnswers.error(StatusCodes.INSUFFICIENT_STORAGE, "the budget for clients has no room for " + key + "; delete other keys");
+case WRONG_KEY ->
                 JsonAnswers.error(
                         StatusCodes.BAD_REQUEST, "key is " + key + ", must be 3 to 255 letters, digits and . _ - / :");
             case WRONG_VALUE ->

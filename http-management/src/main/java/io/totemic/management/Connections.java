@@ -27,7 +27,9 @@ final class Connections {
 
     private static final String BEFORE_HANDSHAKE = "SSL_NULL_WITH_NULL_NULL";
 
-    private Connections() {}
+    private static final Duration PROBE_PATIENCE = Duration.ofSeconds(2);
+
+private Connections() {}
 
     /** Closes {@code engine} if its peer never ends the handshake or never says goodbye; Pekko would wait for both. */
     static SSLEngine withDeadline(final SSLEngine engine, final ActorSystem<?> system, final Duration patience) {
@@ -58,25 +60,28 @@ final class Connections {
     static Flow<HttpRequest, HttpResponse, ?> of(
             final Function<HttpRequest, CompletionStage<HttpResponse>> handler,
             final SendBuffers buffers,
-            final Duration patience) {
+            final Duration patience,
+ final ConnectionRoom room) {
         return Flow.fromMaterializer((materializer, attributes) -> {
             final AtomicBoolean isAnswering = new AtomicBoolean();
             return Flow.<HttpRequest>create()
                     .map(Optional::of)
-                    .keepAlive(patience, Optional::empty)
+                    .keepAlive(room.isForProbes() ? PROBE_PATIENCE : patience, Optional::empty)
                     .takeWhile(request -> request.isPresent() || isAnswering.get())
                     .filter(Optional::isPresent)
                     .mapAsync(1, request -> {
                         isAnswering.set(true);
+room.onRequest();
                         return handler.apply(request.orElseThrow())
                                 .thenApply(response -> buffers.adaptTo(request.orElseThrow(), response));
                     })
                     .map(response -> {
-                        // A stream may last, and is the last response on its connection.
+                        room.onResponse();
+// A stream may last, and is the last response on its connection.
                         final boolean isStream =
                                 response.entity().getContentLengthOption().isEmpty();
                         isAnswering.set(isStream || response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
-                        return isStream ? response.addHeader(Connection.create("close")) : response;
+                        return isStream || room.isForProbes() ? response.addHeader(Connection.create("close")) : response;
                     });
         });
     }

@@ -60,7 +60,7 @@ public final class ManagementServer {
     private final ServedCluster cluster;
     private final ManagementSettings settings;
     private final AtomicBoolean isStarted = new AtomicBoolean();
-    private final List<CompletableFuture<ServerBinding>> bindings = new CopyOnWriteArrayList<>();
+    private final List<Port> ports = new CopyOnWriteArrayList<>();
     private volatile InetSocketAddress httpsAddress;
     private final CompletableFuture<Done> stopping = new CompletableFuture<>();
 
@@ -212,20 +212,15 @@ public final class ManagementServer {
         final Duration patience = config.getDuration("totemic.management.request-patience");
         final Config own = config.getConfig("totemic.management.server")
                 .withValue("parsing.ssl-session-attribute", ConfigValueFactory.fromAnyRef(tls.isPresent()));
-        final ServerSettings configured =
-                ServerSettings.create(own.atPath("pekko.http.server").withFallback(config));
-        final SendBuffers buffers = new SendBuffers();
-        final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
-        configured.getSocketOptions().forEach(options::add);
-        final ServerBuilder server =
-                Http.get(system).newServerAt(host, port).withSettings(configured.withSocketOptions(options));
-        final CompletionStage<ServerBinding> binding = tls.map(
-                        engines -> server.enableHttps(ConnectionContext.httpsServer(
-                                () -> Connections.withDeadline(engines.create(), system, patience))))
-                .orElse(server)
-                .bindFlow(Connections.of(routes.handler(system), buffers, patience));
-        bindings.add(binding.toCompletableFuture());
-        return binding.thenApply(ServerBinding::localAddress)
+        final Port bound = new Port(
+                system,
+                InetSocketAddress.createUnresolved(host, port),
+                own.atPath("pekko.http.server").withFallback(config),
+                tls.map(engines -> () -> Connections.withDeadline(engines.create(), system, patience)),
+                node.journal().host().clients(),
+                routes.handler(system));
+        ports.add(bound);
+        return bound.address()
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(host, port, failure)));
     }
 
@@ -239,8 +234,8 @@ public final class ManagementServer {
         if (isStarted.get()) {
             stopping.complete(Done.getInstance());
         }
-        return CompletableFuture.allOf(bindings.stream()
-                        .map(binding -> binding.thenCompose(served -> served.terminate(Duration.ofMillis(DRAIN_MS))))
+        return CompletableFuture.allOf(ports.stream()
+.map(port -> port.close(Duration.ofMillis(DRAIN_MS)).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((terminated, neverBound) -> Done.getInstance())
                 .completeOnTimeout(Done.getInstance(), 2 * DRAIN_MS, TimeUnit.MILLISECONDS);

@@ -36,6 +36,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private final RateHistory rates;
     private final EventStreams streams;
     private final MetricsRoutes metrics;
+private final RequestBudget budget;
 
     /** Without {@code /ready} and {@code /alive}. Starts to measure rates. */
     NodeRoutes(
@@ -52,7 +53,8 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         rates = new RateHistory(node.journal().meter());
         streams = new EventStreams(new Pulse(system, this::lastEvent).beats());
         metrics = new MetricsRoutes(question, node, cluster.name());
-        addAll(cluster, guard);
+        budget = new RequestBudget(system, node.journal().host().clients());
+addAll(cluster, guard);
         rates.start(system);
     }
 
@@ -63,7 +65,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         // Not for what programs act on, such as the lease of the quorum.
         final SharedAnswers shared = new SharedAnswers(this::lastEvent, System::nanoTime);
         add("/cluster/status", shared.of(new StatusRoutes(question, status).routes()));
-        add("/cluster/events", new EventRoutes(node.journal(), streams).routes());
+        add("/cluster/events", budget.listener(new EventRoutes(node.journal(), streams).routes()));
         add("/cluster/members", shared.of(members.routes()));
         add(MEMBER, members.ofOne());
         add("/cluster/quorum", new QuorumRoutes(question, node.quorum()).routes());
@@ -72,8 +74,8 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/groups", shared.of(new GroupRoutes(question, node).routes()));
         add("/cluster/links", shared.of(new LinkRoutes(question, node.journal().host()).routes()));
         add("/cluster/rates", shared.of(new RateRoutes(rates).routes()));
-        add("/cluster/live", new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes());
-        add("/cluster/cmap", new CmapRoutes(question, cluster.keys()).routes());
+        add("/cluster/live", budget.listener(new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes()));
+        add("/cluster/cmap", budget.inTurn(new CmapRoutes(question, cluster.keys()).routes()));
         add(KEY, new CmapWriteRoutes(question, cluster.keys(), guard).routes());
         add("/cluster/keys", new KeyRoutes(question, node.keys()).routes());
         add("/cluster/drops", new DropRoutes(question).routes());
@@ -81,10 +83,10 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         final StateRoutes state = new StateRoutes(
                 node.replicas(), question, guard, system.dispatchers().lookup(DispatcherSelector.blocking()));
         add("/cluster/replicas", state.replicas());
-        add("/cluster/locks", state.locks());
+        add("/cluster/locks", budget.inTurn(state.locks()));
         add("/cluster/leaders", state.leaders());
-        add("/cluster/entries", state.entries());
-        add("/cluster/backup", state.backup());
+        add("/cluster/entries", budget.inTurn(state.entries()));
+        add("/cluster/backup", budget.download(state.backup()));
         add("/cluster/recovery", state.recovery());
         add("/metrics", shared.of(metrics.routes()));
         add("/openapi.json", page);
@@ -103,7 +105,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private void add(final String path, final Route route) {
         final Route lenient = ignoreTrailingSlash(() -> route);
         final Route withoutBody = RequestBodies.skip(lenient);
-        byPath.put(path, extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient));
+        byPath.put(path, budget.counted(extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient)));
     }
 
     private long lastEvent() {

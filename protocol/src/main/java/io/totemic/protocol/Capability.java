@@ -96,7 +96,9 @@ public enum Capability {
      * Replicas confirm that they have erased a destroyed state, compare the backups from which they were restored, and
      * begin a new life after a restore. Nodes tell each other which state files they have.
      */
-    WHOLE_BACKUPS(27);
+    WHOLE_BACKUPS(27),
+    /** A node tells the others when a program on it is behind, and they hold back the senders of that group alone. */
+    PAUSED_GROUPS(28);
 
     private final int number;
 

@@ -30,6 +30,9 @@ final class Backlog {
     private long evicted;
     private boolean isRingThrottled;
 
+    /** Whether a member keeps more events outside this service than its node has room for. */
+    private boolean isOutOfRoom;
+
     Backlog(final CpgSettings settings) {
         this.settings = settings;
     }
@@ -37,7 +40,23 @@ final class Backlog {
     /** Another event waits for a member. */
     void onWaiting(final MemberEvent event, final Collection<LocalMember> locals, final Effects<CpgEffect> out) {
         bytes += Subscription.bytesOf(event);
-        if (!isRingThrottled && bytes > settings.backlogOfRingBytes()) {
+        if (bytes > settings.backlogOfRingBytes()) {
+            throttleRing(locals, out);
+        }
+    }
+
+    /** The lag of a member has changed. */
+    void onLag(final Collection<LocalMember> locals, final Effects<CpgEffect> out) {
+        isOutOfRoom = locals.stream().anyMatch(local -> local.lag == Lag.RING);
+        if (isOutOfRoom) {
+            throttleRing(locals, out);
+        } else {
+            onShrunk(locals, out);
+        }
+    }
+
+    private void throttleRing(final Collection<LocalMember> locals, final Effects<CpgEffect> out) {
+        if (!isRingThrottled) {
             isRingThrottled = true;
             locals.forEach(local -> local.allowanceBytes = ALLOWANCE_BYTES);
             throttlings++;
@@ -62,6 +81,9 @@ final class Backlog {
 
     /** The backlog has become shorter. */
     void onShrunk(final Collection<LocalMember> locals, final Effects<CpgEffect> out) {
+ if (isOutOfRoom) {
+ return;
+ }
         if (isRingThrottled && bytes <= settings.backlogOfRingBytes() / 2) {
             isRingThrottled = false;
             out.add(throttle(locals));
@@ -71,7 +93,11 @@ final class Backlog {
     private CpgEffect.Throttle throttle(final Collection<LocalMember> locals) {
         LocalMember slowest = null;
         for (final LocalMember local : locals) {
-            if (slowest == null || local.subscription.backlogBytes() > slowest.subscription.backlogBytes()) {
+            if (local.lag == Lag.RING) {
+                slowest = local;
+                break;
+            }
+if (slowest == null || local.subscription.backlogBytes() > slowest.subscription.backlogBytes()) {
                 slowest = local;
             }
         }
@@ -99,7 +125,11 @@ final class Backlog {
         local.allowanceBytes = Math.min(ALLOWANCE_BYTES, local.allowanceBytes + consumedBytes);
     }
 
-    long bytes() {
+    boolean isOutOfRoom() {
+return isOutOfRoom;
+}
+
+long bytes() {
         return bytes;
     }
 

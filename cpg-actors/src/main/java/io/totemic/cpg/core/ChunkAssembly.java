@@ -4,6 +4,8 @@
  */
 package io.totemic.cpg.core;
 
+import java.nio.ByteBuffer;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.GroupMember;
 import java.util.Arrays;
 import java.util.Map;
@@ -11,30 +13,44 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Reassembles chains of chunks, separately for each sender.
+ * Follows the chains of chunks, separately for each sender, and puts those together that are needed in one piece.
  *
  * <p>Not thread-safe; called only by the cpg actor.
  */
 final class ChunkAssembly {
 
+    /**
+     * A chunk that continues its chain.
+     *
+     * @param part its bytes
+     * @param whole the payload, if this chunk completes a chain that is put together; else null
+     */
+    record Added(Payload part, byte[] whole) {}
+
     private static final class Chain {
         private final int number;
         private final int totalBytes;
-        private byte[] bytes = new byte[0];
+
+        /** Null if nobody needs the payload in one piece. */
+        private byte[] bytes;
+
         private int length;
 
-        private Chain(final int number, final int totalBytes) {
+        private Chain(final int number, final int totalBytes, final boolean isWholeNeeded) {
             this.number = number;
             this.totalBytes = totalBytes;
+            bytes = isWholeNeeded ? new byte[0] : null;
         }
 
         /** Allocates according to what has arrived, not to what was announced. */
         private void append(final byte[] content, final int from, final int count) {
-            if (length + count > bytes.length) {
-                bytes = Arrays.copyOf(
-                        bytes, (int) Math.min(totalBytes, Math.max(2L * bytes.length, length + (long) count)));
+            if (bytes != null) {
+                if (length + count > bytes.length) {
+                    bytes = Arrays.copyOf(
+                            bytes, (int) Math.min(totalBytes, Math.max(2L * bytes.length, length + (long) count)));
+                }
+                System.arraycopy(content, from, bytes, length, count);
             }
-            System.arraycopy(content, from, bytes, length, count);
             length += count;
         }
     }
@@ -43,10 +59,14 @@ final class ChunkAssembly {
     private long restartedMessages;
     private long brokenChains;
 
-    /** Adds a chunk. Returns the whole payload if this completes its chain, else null. */
-    byte[] onChunk(final GroupMember sender, final CpgMessage chunk) {
+    /**
+     * Adds a chunk. Returns null if it continues no chain.
+     *
+     * @param isWholeNeeded whether the chain is put together or only checked; counts for a first chunk only
+     */
+    Added onChunk(final GroupMember sender, final CpgMessage chunk, final boolean isWholeNeeded) {
         if (chunk.isFirstChunk()) {
-            if (chains.put(sender, new Chain(chunk.chain(), chunk.totalBytes())) != null) {
+            if (chains.put(sender, new Chain(chunk.chain(), chunk.totalBytes(), isWholeNeeded)) != null) {
                 brokenChains++;
             }
         }
@@ -55,21 +75,22 @@ final class ChunkAssembly {
             // The rest of a chain that was dropped.
             return null;
         }
-        if (chain.length + (long) chunk.dataBytes() > chain.totalBytes) {
+        final int offset = chain.length;
+        final long end = offset + (long) chunk.dataBytes();
+        // libcpg copies parts into its buffer without any check.
+        if (end > chain.totalBytes || chunk.isLastChunk() != (end == chain.totalBytes)) {
             chains.remove(sender);
             brokenChains++;
             return null;
         }
         chain.append(chunk.content(), chunk.dataOffset(), chunk.dataBytes());
-        if (!chunk.isLastChunk()) {
-            return null;
+        if (chunk.isLastChunk()) {
+            chains.remove(sender);
         }
-        chains.remove(sender);
-        if (chain.length != chain.totalBytes) {
-            brokenChains++;
-            return null;
-        }
-        return chain.bytes;
+        return new Added(
+                Payload.part(
+                        ByteBuffer.wrap(chunk.content(), chunk.dataOffset(), chunk.dataBytes()), offset, chain.totalBytes),
+                chunk.isLastChunk() ? chain.bytes : null);
     }
 
     /**

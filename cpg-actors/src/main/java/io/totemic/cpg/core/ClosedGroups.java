@@ -4,6 +4,7 @@
  */
 package io.totemic.cpg.core;
 
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
@@ -54,6 +55,8 @@ public final class ClosedGroups {
     private final Outbox outbox;
     private final ChunkAssembly assembly = new ChunkAssembly();
     private final Backlog backlog;
+private final Pauses pauses = new Pauses();
+private final LargeTurns turns = new LargeTurns();
 
     private GroupConfiguration configuration;
     private TransitionalConfiguration early;
@@ -68,7 +71,7 @@ public final class ClosedGroups {
         locals = new LocalMembers(self);
         routes = new Routes(directory, locals.byGroup());
         backlog = new Backlog(settings);
-        outbox = new Outbox(settings, backlog, locals);
+        outbox = new Outbox(settings, backlog, locals, pauses, turns);
     }
 
     // Requests of callers.
@@ -104,6 +107,11 @@ public final class ClosedGroups {
         return local.member;
     }
 
+    /** The member, which has just been created, receives large messages in parts. */
+    public void onTakingParts(final GroupMember member) {
+        locals.find(member).takesParts = true;
+    }
+
     /** Makes the member leave, unless it is already leaving; returns false if it is not on this node. */
     public boolean onLeave(final GroupMember member, final Effects<CpgEffect> out) {
         final LocalMember local = locals.find(member);
@@ -113,8 +121,9 @@ public final class ClosedGroups {
         if (local.isLeaving || local.isLeaveWaiting) {
             return true;
         }
+        outbox.abandonParts(local, out);
         if (local.large == null) {
-            beginLeave(local, ChangeReason.LEAVE, out);
+beginLeave(local, ChangeReason.LEAVE, out);
         } else {
             local.isLeaveWaiting = true;
         }
@@ -131,6 +140,7 @@ public final class ClosedGroups {
             return;
         }
         backlog.onDropped(local.subscription.close());
+        onLag(member, Lag.NONE, out);
         if (!local.isLeaving) {
             beginLeave(local, ChangeReason.PROCDOWN, out);
         }
@@ -151,6 +161,7 @@ public final class ClosedGroups {
     private void beginLeave(final LocalMember local, final ChangeReason reason, final Effects<CpgEffect> out) {
         local.isLeaving = true;
         local.large = null;
+        outbox.answerPart(local, SendResult.NotMember.INSTANCE, out);
         outbox.submit(Guarantee.AGREED, CpgMessage.leave(local.member.number(), reason), out);
     }
 
@@ -178,6 +189,9 @@ public final class ClosedGroups {
             final long ticket,
             final Effects<CpgEffect> out) {
         final LocalMember local = locals.find(member);
+        if (local != null) {
+            outbox.abandonParts(local, out);
+        }
         final SendResult refusal = refusalOf(local, options, payload.length);
         if (refusal != null) {
             if (refusal instanceof SendResult.TryAgain) {
@@ -201,6 +215,45 @@ public final class ClosedGroups {
                     isSynchronised ? verdict() : verdict().pending());
         }
         return outbox.hasRoom(local, payloadBytes) ? null : SendResult.TryAgain.INSTANCE;
+    }
+
+    /**
+     * The member sends a part of a message above 1 MiB, which is passed on without the rest. The ticket is answered
+     * {@code Accepted} when the next part may follow, or when the last has been delivered. After {@code TryAgain} nobody
+     * receives the message: a member has joined, or the sender has sent something else instead of the next part. A
+     * sender must await the answer to its last part.
+     */
+    public void onPart(final GroupMember member, final Payload part, final long ticket, final Effects<CpgEffect> out) {
+        final LocalMember local = locals.find(member);
+        if (local == null || local.isLeaving || local.isLeaveWaiting) {
+            out.add(new CpgEffect.Answer(ticket, SendResult.NotMember.INSTANCE));
+        } else if (!outbox.sendPart(local, part, ticket, out)) {
+            out.add(new CpgEffect.Answer(ticket, SendResult.TryAgain.INSTANCE));
+        }
+    }
+
+    /** How far the member is behind has changed. */
+    public void onLag(final GroupMember member, final Lag lag, final Effects<CpgEffect> out) {
+        final LocalMember local = locals.find(member);
+        if (local == null || local.lag == lag) {
+            return;
+        }
+        local.lag = lag;
+        pauses.set(local.group, member, lag != Lag.NONE);
+        if (local.isLagAnnounced != (lag != Lag.NONE)) {
+            announceLag(local, out);
+        }
+        backlog.onLag(locals.all(), out);
+        outbox.resume(out);
+    }
+
+    /** That a member has caught up is said on any ring: the message that it was behind may still be on its way. */
+    private void announceLag(final LocalMember local, final Effects<CpgEffect> out) {
+        final boolean isBehind = local.lag != Lag.NONE;
+        if (!isBehind || (configuration != null && configuration.capabilities().has(Capability.PAUSED_GROUPS))) {
+            local.isLagAnnounced = isBehind;
+            outbox.submit(Guarantee.AGREED, CpgMessage.lag(local.member.number(), isBehind), out);
+        }
     }
 
     /** The member has consumed {@code bytes} of its events. */
@@ -245,6 +298,9 @@ public final class ClosedGroups {
 
     /** Evicts members that have consumed nothing for too long. To be called about once a second. */
     public void onTime(final long nowNs, final Effects<CpgEffect> out) {
+        if (turns.onTime(nowNs, pauses)) {
+            outbox.resume(out);
+        }
         for (final LocalMember local : List.copyOf(locals.all())) {
             final Subscription subscription = local.subscription;
             if (subscription.stalledNs(nowNs) >= settings.stallNs()) {
@@ -307,6 +363,7 @@ public final class ClosedGroups {
             final ServiceEvent.Synchronised synchronised, final long nowNs, final Effects<CpgEffect> out) {
         routes.forget();
         isSynchronised = true;
+        turns.clear();
         outbox.tear(locals.all(), out);
         assembly.tear(sender -> true);
         final RegularConfiguration ring = synchronised.configuration();
@@ -334,9 +391,23 @@ public final class ClosedGroups {
                     out);
         }
         merge.joined().values().forEach(change -> announce(change, nowNs, out));
+        renewPauses(out);
         if (early != null && early.oldRingId().equals(ring.ringId())) {
             announceTransitional(early, nowNs, out);
         }
+    }
+
+    private void renewPauses(final Effects<CpgEffect> out) {
+        if (!pauses.clear()) {
+            return;
+        }
+        for (final LocalMember local : locals.all()) {
+            if (local.lag != Lag.NONE) {
+                pauses.set(local.group, local.member, true);
+                announceLag(local, out);
+            }
+        }
+        outbox.resume(out);
     }
 
     /**
@@ -371,8 +442,17 @@ public final class ClosedGroups {
             switch (content.function()) {
                 case CpgMessage.CHUNK -> onChunk(message, route, content, nowNs, out);
                 case CpgMessage.JOIN -> onJoinDelivered(route.sender(), content.group(), nowNs, out);
+                case CpgMessage.LAG -> onLagDelivered(route, content.isBehind(), out);
                 default -> onLeaveDelivered(route.sender(), content.reason(), nowNs, out);
             }
+        }
+    }
+
+    private void onLagDelivered(final Routes.Route route, final boolean isBehind, final Effects<CpgEffect> out) {
+        // Of its own members, this node has later news.
+        if (route.group() != null && !route.sender().node().equals(self)) {
+            pauses.set(route.group(), route.sender(), isBehind);
+            outbox.resume(out);
         }
     }
 
@@ -396,17 +476,21 @@ public final class ClosedGroups {
             final CpgMessage chunk,
             final long nowNs,
             final Effects<CpgEffect> out) {
-        final byte[] payload = route.receivers().isEmpty() ? null : assembly.onChunk(route.sender(), chunk);
-        if (payload != null) {
-            deliver(message, route, Payload.of(payload), nowNs, out);
+        final boolean isWholeNeeded =
+                chunk.isFirstChunk() && route.receivers().stream().anyMatch(each -> !each.takesParts);
+        final ChunkAssembly.Added added =
+                route.receivers().isEmpty() ? null : assembly.onChunk(route.sender(), chunk, isWholeNeeded);
+        if (added != null) {
+            deliverChunk(message, route, added, nowNs, out);
+            takeTurns(route, chunk, nowNs, out);
         }
         final LocalMember local = locals.find(route.sender());
         if (local == null) {
             return;
         }
         if (local.large == null) {
-            if (payload != null) {
-                // The sender died when the whole message was already on its way.
+            if (added != null && added.whole() != null) {
+// The sender died when the whole message was already on its way.
                 answerOwn(message, local, out);
             }
             return;
@@ -415,12 +499,50 @@ public final class ClosedGroups {
             outbox.submitChunks(local, out);
             return;
         }
+        if (local.large.isInParts()) {
+            outbox.answerPart(local, SendResult.Accepted.INSTANCE, out);
+        } else {
+            answerOwn(message, local, out);
+        }
         local.large = null;
-        answerOwn(message, local, out);
         if (local.isLeaveWaiting) {
             beginLeave(local, ChangeReason.LEAVE, out);
         }
         outbox.notifyFlowControl(out);
+    }
+
+    private void deliverChunk(
+            final DeliveredMessage message,
+            final Routes.Route route,
+            final ChunkAssembly.Added added,
+            final long nowNs,
+            final Effects<CpgEffect> out) {
+        final Position position = positionOf(message);
+        final MemberEvent part = new MemberEvent.Delivered(route.group(), route.sender(), position, added.part());
+        final MemberEvent whole = added.whole() == null
+                ? null
+                : new MemberEvent.Delivered(route.group(), route.sender(), position, added.whole());
+        for (final LocalMember local : route.receivers()) {
+            final MemberEvent event = local.takesParts ? part : whole;
+            if (local.isJoined && event != null) {
+                tell(local, event, nowNs, out);
+            }
+        }
+    }
+
+    private void takeTurns(final Routes.Route route, final CpgMessage chunk, final long nowNs, final Effects<CpgEffect> out) {
+        if (!route.sender().isProcess()) {
+            return;
+        }
+        if (chunk.isFirstChunk()) {
+            if (!directory.membersOf(route.group()).stream().allMatch(GroupMember::isProcess)) {
+                turns.onBegun(route.group(), route.sender(), nowNs);
+            }
+        } else if (!chunk.isLastChunk()) {
+            turns.onChunk(route.group(), route.sender(), nowNs);
+        } else if (turns.onEnded(route.group(), route.sender(), nowNs)) {
+            outbox.resume(out);
+        }
     }
 
     private void answerOwn(final DeliveredMessage message, final LocalMember local, final Effects<CpgEffect> out) {
@@ -459,6 +581,7 @@ public final class ClosedGroups {
         routes.forget();
         final MembershipChange change = directory.onJoin(member, group);
         if (change != null) {
+            turns.clear(group);
             assembly.tear(sender -> group.equals(directory.groupOf(sender)));
             outbox.tear(locals.byGroup().getOrDefault(group, new TreeMap<>()).values(), out);
             announce(change, nowNs, out);
@@ -469,9 +592,15 @@ public final class ClosedGroups {
             final GroupMember member, final ChangeReason reason, final long nowNs, final Effects<CpgEffect> out) {
         assembly.forget(member);
         routes.forget();
+        onLag(member, Lag.NONE, out);
         final MembershipChange change = directory.onLeave(member, reason);
         if (change != null) {
             announce(change, nowNs, out);
+            if (member.isProcess()) {
+                pauses.set(change.group(), member, false);
+                turns.onEnded(change.group(), member, nowNs);
+                outbox.resume(out);
+            }
         }
         final LocalMember local = locals.find(member);
         if (local == null) {

@@ -26,10 +26,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * LEAVE      function u8 = 1, number u32, reason u8
  * MULTICAST  function u8 = 3, number u32, then the payload
  * CHUNK      function u8 = 6, number u32, chain u32, kind u8, total length u32 in the first chunk, part of the payload
+ * LAG        function u8 = 7, number u32, 1 if the member is behind or 0 if it has caught up, u8
  * join list  for each group with members on the node: length u8, group name, count u32, number u32 of each member
  * </pre>
  *
- * <p>Little-endian. Functions have Corosync's numbers.
+ * <p>Little-endian. Functions have Corosync's numbers, except LAG, which Corosync lacks.
  *
  * @param function one of the constants
  * @param number the member
@@ -41,6 +42,7 @@ public record CpgMessage(int function, int number, byte[] content) {
     public static final int LEAVE = 1;
     public static final int MULTICAST = 3;
     public static final int CHUNK = 6;
+    public static final int LAG = 7;
 
     /** Bytes before the payload of a multicast. */
     public static final int HEADER_BYTES = 5;
@@ -77,6 +79,11 @@ public record CpgMessage(int function, int number, byte[] content) {
     /** A LEAVE. */
     public static byte[] leave(final int number, final ChangeReason reason) {
         return encode(LEAVE, number, new byte[] {(byte) reason.number()});
+    }
+
+    /** A LAG. */
+    public static byte[] lag(final int number, final boolean isBehind) {
+        return encode(LAG, number, new byte[] {(byte) (isBehind ? 1 : 0)});
     }
 
     /** A MULTICAST; the payload is copied. */
@@ -161,7 +168,7 @@ public record CpgMessage(int function, int number, byte[] content) {
         return switch (bytes[offset]) {
             case CHUNK -> isChunkSane(bytes, offset + HEADER_BYTES, contentBytes);
             case JOIN -> contentBytes >= 1 && contentBytes <= GROUP_NAME_MAX_BYTES;
-            case LEAVE -> contentBytes == 1;
+            case LEAVE, LAG -> contentBytes == 1;
             case MULTICAST -> true;
             default -> false;
         };
@@ -179,6 +186,11 @@ public record CpgMessage(int function, int number, byte[] content) {
     /** The reason of a LEAVE. */
     public ChangeReason reason() {
         return content[0] == ChangeReason.PROCDOWN.number() ? ChangeReason.PROCDOWN : ChangeReason.LEAVE;
+    }
+
+    /** Whether the member of a LAG is behind. */
+    boolean isBehind() {
+        return content[0] != 0;
     }
 
     private static boolean isChunkSane(final byte[] bytes, final int offset, final int chunkBytes) {

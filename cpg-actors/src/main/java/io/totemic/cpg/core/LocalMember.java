@@ -46,6 +46,17 @@ final class LocalMember {
     /** Its large message that has not been delivered yet; null if there is none. */
     LargeMessage large;
 
+    /** The ticket that waits for the latest part of {@link #large}; -1 if none does. */
+    long partTicket = -1;
+
+    /** Whether it receives large messages in parts. */
+    boolean takesParts;
+
+    Lag lag = Lag.NONE;
+
+    /** Whether the other nodes were last told that it is behind. */
+    boolean isLagAnnounced;
+
     int chains;
     long accepted;
     private long delivered;

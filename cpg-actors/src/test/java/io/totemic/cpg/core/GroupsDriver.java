@@ -4,6 +4,9 @@
  */
 package io.totemic.cpg.core;
 
+import io.totemic.protocol.Capabilities;
+import java.nio.ByteBuffer;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -43,7 +46,8 @@ final class GroupsDriver implements CpgEffect.Handler {
     final TreeMap<Long, SendResult> answers = new TreeMap<>();
     final List<Long> completedWaits = new ArrayList<>();
     final List<String> other = new ArrayList<>();
-    long nowNs;
+    Capabilities capabilities = Capabilities.NONE;
+long nowNs;
     private final Effects<CpgEffect> out = new Effects<>();
     private int seq;
     private long ticket;
@@ -71,6 +75,25 @@ final class GroupsDriver implements CpgEffect.Handler {
         apply();
         deliverAll();
         return member;
+    }
+
+    /** The same, for one that receives large messages in parts. */
+    GroupMember joinForParts(final String group, final int processId) {
+        final GroupMember member = joinProcess(group, processId);
+        groups.onTakingParts(member);
+        return member;
+    }
+
+    /** Sends a part of a large message; returns its ticket. */
+    long sendPart(final GroupMember member, final byte[] whole, final int offset, final int length) {
+        groups.onPart(member, Payload.part(ByteBuffer.wrap(whole, offset, length), offset, whole.length), ++ticket, out);
+        apply();
+        return ticket;
+    }
+
+    void lag(final GroupMember member, final Lag lag) {
+        groups.onLag(member, lag, out);
+        apply();
     }
 
     /** A member on node 2. */
@@ -147,8 +170,8 @@ final class GroupsDriver implements CpgEffect.Handler {
         lists.put(SELF, list);
         groups.onSynchronised(
                 new ServiceEvent.Synchronised(
-                        new RegularConfiguration(ringId, BOTH, BOTH),
-                        transitionalSet,
+                        new RegularConfiguration(ringId, BOTH, BOTH, capabilities),
+transitionalSet,
                         lists,
                         new QuorumVerdict(verdict, 2, 2, 2)),
                 nowNs,

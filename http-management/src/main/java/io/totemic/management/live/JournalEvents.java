@@ -4,6 +4,7 @@
  */
 package io.totemic.management.live;
 
+import java.util.AbstractList;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeJournal;
 import java.util.ArrayList;
@@ -57,15 +58,25 @@ public final class JournalEvents implements Supplier<List<ByteString>> {
             return List.of();
         }
         final List<JournalPage.Entry> entries = page.after(after);
-        final List<ByteString> events = new ArrayList<>();
+        
         final long missed = page.last() - after - entries.size();
-        if (missed > 0) {
-            events.add(ServerSentEvent.of("missed", "{\"missed\":" + missed + "}"));
-        }
-        for (final JournalPage.Entry entry : entries) {
-            events.add(ServerSentEvent.of("change", page.startedAtMs() + "-" + entry.number(), json.apply(entry)));
-        }
+        final int first = missed > 0 ? 1 : 0;
         after = page.last();
-        return events;
+        // Each event is written when it is sent: a listener that does not read must not hold a copy of the journal.
+        return new AbstractList<>() {
+            @Override
+            public ByteString get(final int index) {
+                if (index < first) {
+                    return ServerSentEvent.of("missed", "{\"missed\":" + missed + "}");
+                }
+                final JournalPage.Entry entry = entries.get(index - first);
+                return ServerSentEvent.of("change", page.startedAtMs() + "-" + entry.number(), json.apply(entry));
+            }
+
+            @Override
+            public int size() {
+                return first + entries.size();
+            }
+        };
     }
 }

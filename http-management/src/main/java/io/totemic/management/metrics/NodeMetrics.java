@@ -4,6 +4,7 @@
  */
 package io.totemic.management.metrics;
 
+import io.totemic.journal.ClientBudget;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.ClusterView;
@@ -48,6 +49,7 @@ public final class NodeMetrics {
         metrics.links();
         metrics.groups();
         StateMetrics.addTo(metrics.families, sources.budget(), sources.states());
+metrics.clients();
         return metrics.families.all();
     }
 
@@ -213,7 +215,14 @@ public final class NodeMetrics {
         families.gauge("replica_serving", "1 for each replica on this node that serves, else 0.", "group", serving);
     }
 
-    private static int isOne(final boolean condition) {
+    private void clients() {
+ final ClientBudget.Usage usage = sources.host().clients().usage();
+ families.gauge("client_budget_used_bytes", "Memory that C programs and clients of HTTP hold.", usage.usedBytes());
+ families.gauge("client_budget_limit_bytes", "Memory that they may hold.", usage.limitBytes());
+ families.counter("client_budget_refusals", "Their requests that were refused or had to wait.", usage.refusals());
+ }
+
+ private static int isOne(final boolean condition) {
         return condition ? 1 : 0;
     }
 }

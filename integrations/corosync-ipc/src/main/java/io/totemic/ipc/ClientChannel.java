@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.journal.ClientBudget;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.SharedRing;
@@ -19,19 +20,49 @@ import java.util.ArrayDeque;
  */
 final class ClientChannel {
 
-    /** An event that waits for room in the ring. */
-    private record Event(byte[] head, Payload tail, int from, int count) {}
+    /** What a connection takes of the budget, and may then use without asking: enough for a modest client. */
+    static final int PREPAID_BYTES = 64 * 1024;
+
+    /** About the memory that a waiting event needs beside its bytes. */
+    private static final int EVENT_BYTES = 128;
+
+    /**
+     * An event that waits for room in the ring.
+     *
+     * @param onWritten null unless the tail is paid for already
+     */
+    private record Event(byte[] head, Payload tail, int from, int count, Runnable onWritten) {
+
+        int ownBytes() {
+            return head.length + EVENT_BYTES;
+        }
+
+        Payload unpaidTail() {
+            return onWritten == null ? tail : null;
+        }
+
+        int unpaidBytes() {
+            return onWritten == null ? ownBytes() + count : 0;
+        }
+    }
 
     private final ClientSocket socket;
     private final ClientRings rings;
     private final ClientRequest request;
+private final ClientBudget budget;
+private final UnreadEvents unread;
+private final ClientBudget.Account handles;
     private final ArrayDeque<Event> waiting = new ArrayDeque<>();
     private int owedSignals;
     private long receivedEvents;
     private long waitingBytes;
+private long unpaidBytes;
     private boolean isBroken;
 
-    ClientChannel(final ClientSocket socket, final ClientRings rings) {
+    ClientChannel(final ClientSocket socket, final ClientRings rings, final ClientBudget budget, final UnreadEvents unread) {
+this.budget = budget;
+this.unread = unread;
+handles = budget.open(ClientBudget.Use.HANDLES, PREPAID_BYTES / 2);
         this.socket = socket;
         this.rings = rings;
         request = new ClientRequest(rings.requests().ring());
@@ -50,6 +81,30 @@ final class ClientChannel {
         }
         isBroken |= size != SharedRing.NONE;
         return null;
+    }
+
+    /** Leaves the request that {@link #next} has just returned with the client, to be read again. */
+    void putBack() {
+        rings.requests().ring().putBack();
+    }
+
+    /** The budget of all clients. */
+    ClientBudget budget() {
+        return budget;
+    }
+
+    /** Takes room for an iterator, tracker or buffer of this client; counts a refusal if there is none. */
+    boolean tryHold(final long bytes, final String what) {
+        final boolean isTaken = handles.tryTake(bytes);
+        if (!isTaken) {
+            budget.onRefused(what);
+        }
+        return isTaken;
+    }
+
+    /** Returns what {@link #tryHold} has taken. */
+    void release(final long bytes) {
+        handles.release(bytes);
     }
 
     /** Marks the client as broken, so that it is disconnected. */
@@ -75,9 +130,36 @@ final class ClientChannel {
 
     /** Sends an event that ends with {@code count} bytes of {@code tail}. */
     void tell(final ClientMessage head, final Payload tail, final int from, final int count) {
+        tell(head, tail, from, count, null);
+    }
+
+    /** The same for a tail that the budget holds already, until {@code onWritten} is run or the client is gone. */
+    void tell(final ClientMessage head, final Payload tail, final int from, final int count, final Runnable onWritten) {
         if (!waiting.isEmpty() || !write(head.toBytes(), tail, from, count)) {
-            waiting.addLast(new Event(head.toBytes(), tail, from, count));
-            waitingBytes += head.toBytes().length + count;
+            final Event event = new Event(head.toBytes(), tail, from, count, onWritten);
+            waiting.addLast(event);
+            waitingBytes += event.head.length + count;
+            unpaidBytes += event.unpaidBytes();
+            unread.add(event.ownBytes(), event.unpaidTail());
+        } else if (onWritten != null) {
+            onWritten.run();
+        }
+    }
+
+    private void removeFirst() {
+        final Event event = waiting.removeFirst();
+        waitingBytes -= event.head.length + event.count;
+        unpaidBytes -= event.unpaidBytes();
+        unread.remove(event.ownBytes(), event.unpaidTail());
+        if (event.onWritten != null) {
+            event.onWritten.run();
+        }
+    }
+
+    /** Drops the waiting events, which the client will never read. */
+    void dropEvents() {
+        while (!waiting.isEmpty()) {
+            removeFirst();
         }
     }
 
@@ -96,9 +178,8 @@ final class ClientChannel {
         for (Event event = waiting.peekFirst(); event != null; event = waiting.peekFirst()) {
             if (!write(event.head, event.tail, event.from, event.count)) {
                 break;
-            }
-            waiting.removeFirst();
-            waitingBytes -= event.head.length + event.count;
+ }
+ removeFirst();
         }
         isBroken |= !rings.events().ring().post();
         if (owedSignals > 0) {
@@ -119,6 +200,11 @@ final class ClientChannel {
         return waitingBytes;
     }
 
+    /** The memory that these events take, without those whose tails were paid for before. */
+    long unpaidBytes() {
+        return unpaidBytes;
+    }
+
     /** Number of events that wait until the client has read earlier ones. */
     int waitingEvents() {
         return waiting.size();
@@ -137,7 +223,8 @@ final class ClientChannel {
     /** Releases the shared memory. No other method may be called afterwards. */
     void close() {
         isBroken = true;
-        waiting.clear();
+        dropEvents();
+handles.close();
         rings.close();
     }
 }

@@ -29,6 +29,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
 
     private static final int REQUESTS_AT_ONCE = 64;
     private static final int FLUSH_DELAY_MAX_MS = 32;
+private static final int POLL_DELAY_MS = 4;
 
     /** What may wait for a client of a service without back-pressure. */
     private static final long BACKLOG_MAX_BYTES = 8L * 1024 * 1024;
@@ -51,7 +52,12 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     private boolean isAnswerDue;
     private boolean isFlushComing;
     private int flushDelayMs = 1;
+    private long receivedEvents;
+
+    /** When the client last read an event, or had none waiting. */
     private long lastReadNs = System.nanoTime();
+
+    private long holdingBackSinceNs = lastReadNs;
 
     ClientConnection(final ActorContext<Object> context, final ClientChannel channel) {
         super(context);
@@ -93,6 +99,21 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
         return false;
     }
 
+    /** Whether this request can be handled now. If not, it stays in the ring. */
+    boolean admits(final ClientRequest request) {
+        return true;
+    }
+
+    /** Whether the service waits for something that no message announces, such as room in the budget. */
+    boolean isPolling() {
+        return false;
+    }
+
+    /** For how long the client has read nothing while events wait for it. */
+    final long unreadNs() {
+        return channel.waitingEvents() == 0 ? 0 : System.nanoTime() - lastReadNs;
+    }
+
     /** Whether others have to wait until this client reads. If not, it may take as long as it likes. */
     boolean isHoldingBack() {
         return false;
@@ -100,7 +121,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
 
     /** Whether more waits for this client than the node can keep. */
     boolean isOverflowing() {
-        return channel.waitingBytes() > BACKLOG_MAX_BYTES;
+        return channel.waitingBytes() > (channel.budget().isTight() ? ClientChannel.PREPAID_BYTES : BACKLOG_MAX_BYTES);
     }
 
     /** Called when all requests that could be handled have been. */
@@ -143,6 +164,10 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
             if (request == null) {
                 break;
             }
+            if (!admits(request)) {
+                channel.putBack();
+                break;
+            }
             handle(request);
         }
         onServed();
@@ -151,14 +176,15 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     }
 
     private void flush() {
-        final long before = channel.receivedEvents();
         final boolean isLeft = channel.flush();
-        if (!isLeft || channel.receivedEvents() != before) {
+        if (!isLeft || channel.receivedEvents() != receivedEvents) {
+            receivedEvents = channel.receivedEvents();
             flushDelayMs = 1;
             lastReadNs = System.nanoTime();
+            holdingBackSinceNs = lastReadNs;
         } else if (!isHoldingBack()) {
-            lastReadNs = System.nanoTime();
-        } else if (System.nanoTime() - lastReadNs > HANGS_NS && channel.waitingEvents() > 0) {
+            holdingBackSinceNs = System.nanoTime();
+        } else if (System.nanoTime() - holdingBackSinceNs > HANGS_NS && channel.waitingEvents() > 0) {
             LOG.warn(
                     "Process {} has read nothing for {} s while {} events wait for it: it is disconnected",
                     channel.socket().peer().pid(),
@@ -167,15 +193,16 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
             channel.drop();
         }
         if (isOverflowing()) {
-            LOG.warn(
+            channel.budget().onRefused("the events of a client");
+LOG.warn(
                     "Process {} is {} bytes of events behind: it is disconnected",
                     channel.socket().peer().pid(),
                     channel.waitingBytes());
             channel.drop();
         }
-        if (isLeft && !isFlushComing) {
-            isFlushComing = true;
-            loop.after(flushDelayMs, () -> self.tell(Turn.FLUSH));
+        if ((isLeft || isPolling()) && !isFlushComing) {
+isFlushComing = true;
+loop.after(isLeft ? flushDelayMs : POLL_DELAY_MS, () -> self.tell(Turn.FLUSH));
             flushDelayMs = Math.min(2 * flushDelayMs, FLUSH_DELAY_MAX_MS);
         }
         onFlushed();

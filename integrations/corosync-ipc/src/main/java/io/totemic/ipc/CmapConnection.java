@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.cmap.core.CmapStore;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
@@ -23,15 +24,18 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service cmap, the configuration map. */
 final class CmapConnection extends ClientConnection {
 
-    private final ActorRef<Cmap.Command> cmap;
+    /** About the memory that a tracker needs, with the longest key. */
+static final int TRACKER_BYTES = 1024;
+
+private final ActorRef<Cmap.Command> cmap;
     private final ActorRef<Cmap.Answer> answers;
-    private final Map<Long, Iterator<Map.Entry<String, CmapValue>>> iterators = new HashMap<>();
+    private final Iterators<Map.Entry<String, CmapValue>> iterators = new Iterators<>(channel());
 
     /** The client's own identifier of each of its trackers. */
     private final Map<Long, Long> instances = new HashMap<>();
 
     private Cmap.Name map = Cmap.Name.CONFIGURATION;
-    private long lastIterator;
+    
 
     // Of the request that is being handled.
     private int asked;
@@ -56,10 +60,15 @@ final class CmapConnection extends ClientConnection {
                     return serve();
                 })
                 .onMessage(Cmap.Changed.class, changed -> {
-                    final Long known = instances.get(changed.tracker());
-                    if (known != null) {
-                        channel().tell(CmapMessages.changed(known, changed.change()));
-                    }
+                    for (final long tracker : changed.trackers()) {
+final Long known = instances.get(tracker);
+if (known != null && isOverflowing()) {
+// It must not miss a change and go on.
+channel().drop();
+} else if (known != null) {
+channel().tell(CmapMessages.changed(known, changed.change()));
+}
+}
                     return serve();
                 });
     }
@@ -75,12 +84,13 @@ final class CmapConnection extends ClientConnection {
         switch (asked) {
             case CmapMessages.ITERATE_NEXT -> onNext(CmapMessages.handle(request));
             case CmapMessages.ITERATE_END ->
-                done(iterators.remove(CmapMessages.handle(request)) == null ? ClientError.NOT_EXIST : ClientError.OK);
+                done(iterators.remove(CmapMessages.handle(request)) ? ClientError.OK : ClientError.NOT_EXIST);
             case CmapMessages.SELECT_MAP -> onSelect((int) CmapMessages.handle(request));
             case CmapMessages.UNTRACK -> {
                 final long tracker = CmapMessages.handle(request);
                 if (instances.containsKey(tracker)) {
                     instance = instances.remove(tracker);
+channel().release(TRACKER_BYTES);
                     cmap.tell(new Cmap.Untrack(tracker, answers));
                 } else {
                     done(ClientError.NOT_EXIST);
@@ -120,7 +130,11 @@ final class CmapConnection extends ClientConnection {
             case CmapMessages.ADJUST -> cmap.tell(new Cmap.Adjust(map, key, CmapMessages.number(request), answers));
             case CmapMessages.ITERATE -> cmap.tell(new Cmap.List(map, key, answers));
             default -> {
-                instance = CmapMessages.instance(request);
+                if (!channel().tryHold(TRACKER_BYTES, "a tracker")) {
+done(ClientError.NO_MEMORY);
+return;
+}
+instance = CmapMessages.instance(request);
                 cmap.tell(new Cmap.Track(
                         map,
                         new CmapTracker(key, CmapMessages.number(request)),
@@ -160,12 +174,14 @@ final class CmapConnection extends ClientConnection {
 
     private void onAnswer(final Cmap.Answer answer) {
         if (answer instanceof Cmap.Refused refused) {
-            done(CmapMessages.errorOf(refused.why()));
+            if (asked == CmapMessages.TRACK) {
+channel().release(TRACKER_BYTES);
+}
+done(CmapMessages.errorOf(refused.why()));
         } else if (answer instanceof Cmap.Found found) {
             respond(CmapMessages.found(found.value(), capacityBytes));
         } else if (answer instanceof Cmap.Listed listed) {
-            iterators.put(++lastIterator, listed.values().entrySet().iterator());
-            respond(CmapMessages.handle(asked, lastIterator));
+            onListed(listed.values());
         } else if (answer instanceof Cmap.Tracking tracking) {
             instances.put(tracking.tracker(), instance);
             respond(CmapMessages.handle(asked, tracking.tracker()));
@@ -174,6 +190,15 @@ final class CmapConnection extends ClientConnection {
         } else {
             done(ClientError.OK);
         }
+    }
+
+    private void onListed(final Map<String, CmapValue> values) {
+        // The values count too: the iterator keeps them when their keys are deleted.
+        final long bytes = values.entrySet().stream()
+                .mapToLong(entry -> CmapStore.bytesOf(entry.getKey(), entry.getValue()))
+                .sum();
+        final long handle = iterators.add(values.entrySet().iterator(), bytes);
+        respond(handle == 0 ? CmapMessages.done(asked, ClientError.NO_MEMORY) : CmapMessages.handle(asked, handle));
     }
 
     private void done(final ClientError error) {

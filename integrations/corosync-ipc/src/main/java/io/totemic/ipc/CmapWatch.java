@@ -65,7 +65,8 @@ final class CmapWatch extends AbstractBehavior<Object> {
                     return Behaviors.stopped();
                 })
                 .onMessage(Cmap.Changed.class, changed -> {
-                    printer.accept(ToolAnswer.of(CmapLine.of(changed.change(), call.format())));
+                    final ToolAnswer line = ToolAnswer.of(CmapLine.of(changed.change(), call.format()));
+changed.trackers().forEach(tracker -> printer.accept(line));
                     return this;
                 })
                 .build();

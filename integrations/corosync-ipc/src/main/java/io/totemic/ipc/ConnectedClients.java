@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.journal.ClientBudget;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.journal.NodeEvent;
@@ -32,6 +33,11 @@ final class ConnectedClients {
 
     ConnectedClients(final NodeJournal journal) {
         this.journal = journal;
+    }
+
+    /** Their budget. */
+    ClientBudget budget() {
+        return journal.host().clients();
     }
 
     /** Adds a client. Returns the prefix of its keys, which identifies it here. */

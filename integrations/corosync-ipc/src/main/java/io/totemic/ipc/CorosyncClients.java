@@ -107,7 +107,7 @@ public final class CorosyncClients {
             final DispatcherSelector here = DispatcherSelector.sameAsParent();
             final ConnectedClients clients = new ConnectedClients(node.journal());
             final ActorRef<Cmap.Command> cmap =
-                    context.spawn(CmapActor.create(new NodeStatistics(node, configuration, clients)), "cmap", here);
+                    context.spawn(CmapActor.create(new NodeStatistics(node, configuration, clients), new BudgetForKeys(clients.budget())), "cmap", here);
             ServedKeys.get(context.getSystem()).serve(cmap);
             final List<ListenerActor.Service> services = new ArrayList<>();
             services.add(new ListenerActor.Service(

@@ -4,6 +4,11 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.journal.ClientBudget;
+import io.totemic.cpg.PartListener;
+import io.totemic.cpg.core.Lag;
+import io.totemic.ipc.core.ClientLag;
+import io.totemic.protocol.group.SendResult;
 import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
 import io.totemic.ipc.core.ClientError;
@@ -34,27 +39,30 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /** A client of the service cpg. It is a member of at most one group, under the id of its process. */
-final class CpgConnection extends ClientConnection {
+final class CpgConnection extends ClientConnection implements CpgSends.Sender {
 
     /** A process can be in a group only once, whatever connections it has. */
     record ProcessInGroup(int processId, String group) {}
 
-    /** How many bytes the client may lag behind its group before the group is throttled. */
+    /** How many bytes of events may be on their way from the ring loop. */
     private static final long WINDOW_BYTES = 8L * 1024 * 1024;
 
     private static final long ACKNOWLEDGED_BYTES = WINDOW_BYTES / 8;
 
-    /**
-     * Maximum bytes of events that may wait for a client whose requests are not read: it may be blocked by one of them.
-     */
-    private static final long WAITING_MAX_BYTES = 2 * WINDOW_BYTES;
+    /** Beginnings of the names of groups whose members in the node would have to hold whatever a client sends. */
+    private static final List<String> OWN_GROUPS = List.of(ClusterCommands.GROUP, "totemic.map/", "totemic.lock/", "totemic.locks/");
+
+    /** About the memory that an element of an iterator needs. */
+    private static final int NEXT_BYTES = 64;
 
     /** Events of the member, in one batch. */
     private record EventsReceived(List<MemberEvent> events) {}
 
     private record Receipt(long bytes) {}
 
-    private record Joined(ByteGroup group) {}
+    private record PassedOn(long number, int bytes, ClientError result) {}
+
+private record Joined(ByteGroup group) {}
 
     private record Answer(ClientMessage message) {}
 
@@ -65,11 +73,10 @@ final class CpgConnection extends ClientConnection {
     private final TotemicNode node;
     private final Set<ProcessInGroup> members;
     private final ZeroCopyBuffers buffers =
-            new ZeroCopyBuffers(channel().socket().peer());
-    private final Outbox outbox = new Outbox();
-    private final PartsOfMessage parts = new PartsOfMessage();
-    private final Map<Long, Iterator<Next>> iterators = new HashMap<>();
-    private long lastIterator;
+            new ZeroCopyBuffers(channel());
+private final CpgSends sends = new CpgSends(this, channel().budget());
+private final Iterators<Next> iterators = new Iterators<>(channel());
+private ClientLag lag = new ClientLag();
 
     /** Null if the client is in no group. */
     private ProcessInGroup membership;
@@ -77,6 +84,10 @@ final class CpgConnection extends ClientConnection {
     /** Null until the join has been delivered. */
     private ByteGroup group;
 
+    /** Like {@link #group}, but set until the leave has been delivered. */
+    private ByteGroup receiving;
+
+    private boolean isFinalized;
     private boolean isFirstRingReported;
     private long takenBytes;
 
@@ -114,11 +125,16 @@ final class CpgConnection extends ClientConnection {
                     return serve();
                 })
                 .onMessage(Receipt.class, receipt -> {
-                    outbox.onReceipt(receipt.bytes);
-                    return serve();
-                })
+                    sends.onReceipt(receipt.bytes);
+return serve();
+})
+.onMessage(PassedOn.class, passed -> {
+sends.onPassedOn(passed.number, passed.bytes, passed.result);
+return serve();
+})
                 .onMessage(Joined.class, joined -> {
                     group = joined.group;
+receiving = group;
                     respond(CpgMessages.done(CpgMessages.JOIN, ClientError.OK));
                     return serve();
                 })
@@ -137,15 +153,31 @@ final class CpgConnection extends ClientConnection {
 
     @Override
     boolean isWaiting() {
-        return outbox.isFull();
+        return sends.isWaiting();
     }
 
     @Override
-    boolean isHoldingBack() {
-        return takenBytes >= WINDOW_BYTES;
+    boolean admits(final ClientRequest request) {
+        final int id = request.id();
+        final boolean isSending = (id == CpgMessages.MULTICAST || id == CpgMessages.PART)
+                && request.size() >= requestBytes(id)
+                && group != null;
+        return !isSending || sends.admits(request, id == CpgMessages.PART);
     }
 
-    /** The window bounds what waits. */
+    @Override
+    boolean isPolling() {
+        return sends.isPolling();
+    }
+
+    /** It also keeps others waiting if it does not read a long message of its own, which holds much of the budget. */
+    @Override
+    boolean isHoldingBack() {
+        return lag.lag() != Lag.NONE
+                || (!sends.hasLongUnderWay() && channel().waitingBytes() >= ClientLag.groupBytes(room()));
+    }
+
+    /** Its senders are slowed down instead. */
     @Override
     boolean isOverflowing() {
         return false;
@@ -167,9 +199,11 @@ final class CpgConnection extends ClientConnection {
                 send(CpgMessages.message(request));
             }
             case CpgMessages.PART -> {
-                final ClientError error = group == null ? ClientError.NOT_EXIST : parts.add(request);
-                send(parts.take());
-                respond(CpgMessages.done(id, error));
+                if (group == null) {
+answerPart(ClientError.NOT_EXIST);
+} else {
+sends.addPart(request);
+}
             }
             case CpgMessages.ZERO_COPY_ALLOCATE ->
                 respond(CpgMessages.done(id, buffers.adopt(CpgMessages.bufferPath(request))));
@@ -189,10 +223,10 @@ final class CpgConnection extends ClientConnection {
                 iterators.remove(CpgMessages.handle(request));
                 respond(CpgMessages.done(id, ClientError.OK));
             }
-            case CpgMessages.FINALIZE ->
-                doBehindSends(() -> respond(CpgMessages.done(CpgMessages.FINALIZE, ClientError.OK)));
-            default -> respond(CpgMessages.done(id, ClientError.NOT_SUPPORTED));
-        }
+            case CpgMessages.FINALIZE -> onFinalize();
+default -> respond(CpgMessages.done(id, ClientError.NOT_SUPPORTED));
+}
+sends.onHandled();
     }
 
     // Joining and leaving.
@@ -202,6 +236,10 @@ final class CpgConnection extends ClientConnection {
         final int processId = CpgMessages.processId(request);
         if (name == null || processId < 1 || processId > GroupMember.PROCESS_ID_MAX) {
             respond(CpgMessages.done(CpgMessages.JOIN, ClientError.INVALID_PARAM));
+            return;
+        }
+        if (OWN_GROUPS.stream().anyMatch(name::startsWith)) {
+            respond(CpgMessages.done(CpgMessages.JOIN, ClientError.ACCESS));
             return;
         }
         final ProcessInGroup wanted = new ProcessInGroup(processId, name);
@@ -233,7 +271,7 @@ final class CpgConnection extends ClientConnection {
                         node.joinForProcess(
                                 wanted.group,
                                 wanted.processId,
-                                events -> self.tell(new EventsReceived(events)),
+                                (PartListener) events -> self.tell(new EventsReceived(events)),
                                 self,
                                 WINDOW_BYTES),
                         (joined, refusal) -> refusal == null
@@ -259,7 +297,10 @@ final class CpgConnection extends ClientConnection {
     private void forgetMembership() {
         members.remove(membership);
         membership = null;
-        group = null;
+group = null;
+receiving = null;
+lag = new ClientLag();
+sends.onLeft();
     }
 
     // Messages of the client.
@@ -268,7 +309,7 @@ final class CpgConnection extends ClientConnection {
         // As in Corosync, a message is dropped if the client is in no group: the request has no response that could
         // report it.
         if (message != null && group != null) {
-            outbox.add(message);
+            sends.add(message);
         }
     }
 
@@ -277,47 +318,90 @@ final class CpgConnection extends ClientConnection {
             return ClientError.NOT_EXIST;
         }
         final byte[] message = buffers.message(handle);
-        send(message);
-        return message == null ? ClientError.INVALID_PARAM : ClientError.OK;
+        if (message == null) {
+            return ClientError.INVALID_PARAM;
+        }
+        return sends.tryAdd(message) ? ClientError.OK : ClientError.TRY_AGAIN;
+    }
+
+    @Override
+    public boolean mustRead() {
+        return lag.mustRead(channel().unpaidBytes(), room());
+    }
+
+    @Override
+    public long silentNs() {
+        return unreadNs();
+    }
+
+    @Override
+    public void passOn(final Payload part, final long number) {
+        final int bytes = part.length();
+        getContext().pipeToSelf(group.multicastPart(part), (result, failure) -> new PassedOn(number, bytes, errorOf(result)));
+    }
+
+    /** Corosync answers INTERRUPT if a join tears a message. More programs know what to do about TRY_AGAIN. */
+    private static ClientError errorOf(final SendResult result) {
+        if (result instanceof SendResult.TryAgain) {
+            return ClientError.TRY_AGAIN;
+        }
+        return result != null && result.isAccepted() ? ClientError.OK : ClientError.NOT_EXIST;
+    }
+
+    @Override
+    public void answerPart(final ClientError error) {
+        respond(CpgMessages.done(CpgMessages.PART, error));
     }
 
     private void doBehindSends(final Runnable task) {
         behindSends = task;
     }
 
+    private void onFinalize() {
+        // From here on the client reads no events.
+        isFinalized = true;
+        channel().dropEvents();
+        doBehindSends(() -> respond(CpgMessages.done(CpgMessages.FINALIZE, ClientError.OK)));
+    }
+
     @Override
     void onServed() {
+        sends.onTime();
         if (group == null) {
-            outbox.clear();
+            sends.clear();
         }
-        if (outbox.isEmpty() && behindSends != null) {
+        if (behindSends != null && (isFinalized ? sends.isEmpty() : sends.isAccepted())) {
             final Runnable task = behindSends;
             behindSends = null;
             task.run();
             serveSoon();
         }
-        final Outbox.Batch batch = outbox.next(behindSends != null);
-        if (batch != null) {
-            final ActorRef<Object> self = getContext().getSelf();
-            group.multicastOnCredit(
-                    batch.messages(),
-                    batch.receiptBytes() == 0 ? () -> {} : () -> self.tell(new Receipt(batch.receiptBytes())));
-        }
+        final ActorRef<Object> self = getContext().getSelf();
+        sends.sendTo(group, behindSends != null, bytes -> self.tell(new Receipt(bytes)));
     }
 
     @Override
     void onFlushed() {
-        // A client that waits for a response reads no events. Its group must not wait for it, or its last messages
-        // would never be accepted.
-        final boolean isBlocked = behindSends != null;
-        if (group != null
-                && takenBytes >= (isBlocked ? 1 : ACKNOWLEDGED_BYTES)
-                && (isBlocked
-                        || channel().waitingEvents() == 0
-                        || (outbox.isFull() && channel().waitingBytes() < WAITING_MAX_BYTES))) {
-            group.consumed(takenBytes);
+        if (receiving == null) {
+            return;
+        }
+        if (takenBytes >= ACKNOWLEDGED_BYTES) {
+            receiving.consumed(takenBytes);
             takenBytes = 0;
         }
+        if (lag.update(channel().unpaidBytes(), room())) {
+            receiving.lagging(lag.lag());
+            // It may have been waiting to send.
+            serveSoon();
+        }
+    }
+
+    private ClientLag.Room room() {
+        final ClientBudget budget = channel().budget();
+        if (!budget.isRelieved()) {
+            return budget.isExceeded() ? ClientLag.Room.NONE : ClientLag.Room.SCARCE;
+        }
+        return budget.isTight() ? ClientLag.Room.TIGHT : ClientLag.Room.AMPLE;
     }
 
     // Events of the member.
@@ -336,7 +420,7 @@ final class CpgConnection extends ClientConnection {
         if (changed.configuration().isRegular()) {
             ring = changed.configuration();
         }
-        if (!changed.joined().isEmpty() || !changed.left().isEmpty()) {
+        if (!isFinalized && (!changed.joined().isEmpty() || !changed.left().isEmpty())) {
             channel().tell(CpgMessages.changed(changed.group(), changed.members(), changed.joined(), changed.left()));
         }
         if (isOwnLeave(changed.left())) {
@@ -352,25 +436,26 @@ final class CpgConnection extends ClientConnection {
 
     private void onDelivered(final MemberEvent.Delivered delivered) {
         final Payload content = delivered.content();
-        final int wholeBytes = content.length();
+        final int wholeBytes = content.wholeLength();
         if (wholeBytes <= CpgMessages.MESSAGE_MAX_BYTES) {
-            channel()
-                    .tell(
-                            CpgMessages.delivered(delivered.group(), delivered.sender(), wholeBytes),
-                            content,
-                            0,
-                            wholeBytes);
+            if (!isFinalized) {
+                channel().tell(CpgMessages.delivered(delivered.group(), delivered.sender(), wholeBytes), content, 0, wholeBytes);
+            }
             return;
         }
-        for (int from = 0; from < wholeBytes; from += CpgMessages.MESSAGE_MAX_BYTES) {
-            final int partBytes = Math.min(CpgMessages.MESSAGE_MAX_BYTES, wholeBytes - from);
-            channel()
-                    .tell(
-                            CpgMessages.partDelivered(
-                                    delivered.group(), delivered.sender(), wholeBytes, from, partBytes),
-                            content,
-                            from,
-                            partBytes);
+        final boolean isOwn = receiving != null && delivered.sender().equals(receiving.self());
+        final byte[] original = isOwn ? sends.originalOf(content) : null;
+        for (int from = 0; from < content.length() && !isFinalized; from += CpgMessages.MESSAGE_MAX_BYTES) {
+            final int partBytes = Math.min(CpgMessages.MESSAGE_MAX_BYTES, content.length() - from);
+            final int offset = content.offset() + from;
+            final ClientMessage head =
+                    CpgMessages.partDelivered(delivered.group(), delivered.sender(), wholeBytes, offset, partBytes);
+            if (original == null) {
+                channel().tell(head, content, from, partBytes);
+            } else {
+                final boolean isLast = offset + partBytes == wholeBytes;
+                channel().tell(head, Payload.of(original), offset, partBytes, isLast ? () -> sends.onReturned(original) : () -> {});
+            }
         }
     }
 
@@ -421,8 +506,8 @@ final class CpgConnection extends ClientConnection {
                     inGroup.forEach(member -> entries.add(new Next(name, member)));
                 }
             });
-            iterators.put(++lastIterator, entries.iterator());
-            return CpgMessages.iterator(lastIterator);
+            final long handle = iterators.add(entries.iterator(), (long) NEXT_BYTES * entries.size());
+return handle == 0 ? CpgMessages.done(CpgMessages.ITERATE, ClientError.NO_MEMORY) : CpgMessages.iterator(handle);
         });
     }
 
@@ -440,6 +525,7 @@ final class CpgConnection extends ClientConnection {
     @Override
     void onClosed() {
         buffers.close();
+sends.close();
         members.remove(membership);
     }
 }

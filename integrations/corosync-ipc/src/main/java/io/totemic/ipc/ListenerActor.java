@@ -4,6 +4,9 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.journal.ClientBudget;
+import java.util.Map;
+import java.util.HashMap;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.ipc.core.Handshake;
@@ -40,6 +43,9 @@ final class ListenerActor extends AbstractBehavior<Object> {
     private static final int NO_ACCESS = 13;
     private static final int GREETINGS_AWAITED = 256;
 
+    /** A process with fewer connections may use the room that the budget keeps for small requests. */
+    private static final int FEW_CONNECTIONS = 8;
+
     /**
      * A service that clients can connect to.
      *
@@ -53,7 +59,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
     private record Connecting(ServerSocket server, Service service) {}
 
     /** A client is no longer served. */
-    private record Gone(String client) {}
+    private record Gone(String client, int processId) {}
 
     /** A client that has connected, and whose greeting is not complete yet. */
     private static final class Greeting {
@@ -75,6 +81,10 @@ final class ListenerActor extends AbstractBehavior<Object> {
     private final Behavior<Object> tools;
     private final List<ServerSocket> servers = new ArrayList<>();
     private final ArrayDeque<Greeting> greetings = new ArrayDeque<>();
+    private final ClientBudget budget;
+    private final ClientBudget.Account connections;
+    private final UnreadEvents unread;
+    private final Map<Integer, Integer> connectionsOf = new HashMap<>();
     private boolean isReady;
 
     /**
@@ -121,6 +131,9 @@ final class ListenerActor extends AbstractBehavior<Object> {
         this.services = services;
         this.admission = admission;
         this.clients = clients;
+        budget = clients.budget();
+        connections = budget.open(ClientBudget.Use.CONNECTIONS);
+        unread = new UnreadEvents(budget);
         cmap.tell(new Cmap.Track(
                 Cmap.Name.CONFIGURATION,
                 new CmapTracker(
@@ -151,6 +164,8 @@ final class ListenerActor extends AbstractBehavior<Object> {
                 })
                 .onMessage(Gone.class, gone -> {
                     clients.remove(gone.client);
+ connections.release(ClientChannel.PREPAID_BYTES);
+ connectionsOf.compute(gone.processId, (same, count) -> count == 1 ? null : count - 1);
                     return this;
                 })
                 .onMessage(Done.class, done -> Behaviors.stopped())
@@ -213,6 +228,21 @@ final class ListenerActor extends AbstractBehavior<Object> {
             send(greeting, Handshake.refused(TRY_AGAIN));
             return false;
         }
+        if (!connections.tryTake(ClientChannel.PREPAID_BYTES, connectionsOf.getOrDefault(peer.pid(), 0) < FEW_CONNECTIONS)) {
+            budget.onRefused("a connection");
+            send(greeting, Handshake.refused(TRY_AGAIN));
+            return false;
+        }
+        final boolean isServed = serve(greeting, peer);
+        if (isServed) {
+            connectionsOf.merge(peer.pid(), 1, Integer::sum);
+        } else {
+            connections.release(ClientChannel.PREPAID_BYTES);
+        }
+        return isServed;
+    }
+
+    private boolean serve(final Greeting greeting, final ClientSocket.Peer peer) {
         final ClientRings rings;
         try {
             rings = new ClientRings(greeting.service.name, greeting.socket);
@@ -232,9 +262,9 @@ final class ListenerActor extends AbstractBehavior<Object> {
         }
         final ActorRef<Object> connection = getContext()
                 .spawnAnonymous(
-                        greeting.service.client.apply(new ClientChannel(greeting.socket, rings)),
+                        greeting.service.client.apply(new ClientChannel(greeting.socket, rings, budget, unread)),
                         DispatcherSelector.sameAsParent());
-        getContext().watchWith(connection, new Gone(clients.add(greeting.service.name, peer)));
+        getContext().watchWith(connection, new Gone(clients.add(greeting.service.name, peer), peer.pid()));
         return true;
     }
 
@@ -244,7 +274,8 @@ final class ListenerActor extends AbstractBehavior<Object> {
     }
 
     private void close() {
-        servers.forEach(loop::close);
+        connections.close();
+servers.forEach(loop::close);
         greetings.forEach(greeting -> loop.close(greeting.socket));
     }
 }

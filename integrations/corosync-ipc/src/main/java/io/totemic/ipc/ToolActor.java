@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.journal.ClientBudget;
 import io.totemic.TotemicNode;
 import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.tool.ToolAnswer;
@@ -52,6 +53,7 @@ final class ToolActor extends AbstractBehavior<Object> {
     private final Admission admission;
     private final ToolSocket server;
     private final QuorumNews news;
+private final ClientBudget budget;
 
     /** The calls with one answer, from the oldest. */
     private final ArrayDeque<ToolCall> calls = new ArrayDeque<>();
@@ -85,6 +87,7 @@ final class ToolActor extends AbstractBehavior<Object> {
             final String prefix) {
         super(context);
         this.news = news;
+budget = node.journal().host().clients();
         this.tools = tools;
         this.admission = admission;
         self = context.getSelf();
@@ -125,7 +128,7 @@ final class ToolActor extends AbstractBehavior<Object> {
 
     private Behavior<Object> onConnecting() {
         for (ClientSocket socket = server.accept(); socket != null; socket = server.accept()) {
-            final ToolCall call = new ToolCall(socket);
+            final ToolCall call = new ToolCall(socket, budget);
             calls.addLast(call);
             loop.watch(socket, () -> self.tell(call));
             if (calls.size() > CALLS_AT_ONCE) {
@@ -178,8 +181,8 @@ final class ToolActor extends AbstractBehavior<Object> {
     }
 
     private void watch(final ToolCall call, final Tool tool, final List<String> arguments) {
-        final Behavior<?> watcher = tool.watch(arguments, answer -> self.tell(new Answered(call, answer)));
-        if (watcher == null || watches.size() == CALLS_AT_ONCE) {
+        final Behavior<?> watcher = tool.watch(arguments, answer -> print(call, answer));
+if (watcher == null || watches.size() == CALLS_AT_ONCE || !call.tryHold((long) CmapConnection.TRACKER_BYTES * arguments.size())) {
             end(call);
             return;
         }
@@ -187,6 +190,15 @@ final class ToolActor extends AbstractBehavior<Object> {
         final ActorRef<?> watching = getContext().spawnAnonymous(watcher, DispatcherSelector.sameAsParent());
         watches.put(call, watching);
         getContext().watchWith(watching, new Over(call));
+    }
+
+    /** Called by watchers, on this loop. Not through the mailbox, where their answers would wait without a bound. */
+    private void print(final ToolCall call, final ToolAnswer answer) {
+        call.add(answer);
+        if (!call.isWaiting()) {
+            call.setWaiting(true);
+            self.tell(new Room(call));
+        }
     }
 
     private Behavior<Object> send(final ToolCall call) {
@@ -197,7 +209,7 @@ final class ToolActor extends AbstractBehavior<Object> {
                 call.setWaiting(true);
                 loop.after(SEND_DELAY_MS, () -> self.tell(new Room(call)));
             }
-        } else if (!watches.containsKey(call)) {
+        } else if (!watches.containsKey(call) || call.isCutOff()) {
             end(call);
         }
         return this;
@@ -206,7 +218,8 @@ final class ToolActor extends AbstractBehavior<Object> {
     private void end(final ToolCall call) {
         if (!call.socket().isClosed()) {
             loop.close(call.socket());
-            calls.remove(call);
+call.onEnded();
+calls.remove(call);
             final ActorRef<?> watcher = watches.remove(call);
             if (watcher != null) {
                 getContext().stop(watcher);

@@ -4,6 +4,8 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.journal.ClientBudget;
+import java.util.concurrent.TimeUnit;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
@@ -17,6 +19,14 @@ final class ToolCall {
     /** A tool that does not read is disconnected before it fills the memory of the node. */
     private static final int UNSENT_MAX_BYTES = 4 * 1024 * 1024;
 
+    /** So is one that holds more than a small answer and reads nothing for this long. */
+    private static final long HANGS_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** An answer up to this length may use the room that the budget keeps for small requests. */
+    private static final int SMALL_BYTES = 64 * 1024;
+
+    private final ClientBudget budget;
+    private final ClientBudget.Account account;
     private final ClientSocket socket;
     private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
     private byte[] request = new byte[ToolProtocol.REQUEST_HEADER_BYTES];
@@ -25,8 +35,12 @@ final class ToolCall {
     private int sent;
     private long unsentBytes;
     private boolean isWaiting;
+private boolean isCutOff;
+private long lastReadNs;
 
-    ToolCall(final ClientSocket socket) {
+    ToolCall(final ClientSocket socket, final ClientBudget budget) {
+this.budget = budget;
+account = budget.open(ClientBudget.Use.HANDLES);
         this.socket = socket;
     }
 
@@ -65,9 +79,41 @@ final class ToolCall {
 
     /** Adds an answer, to be sent by {@link #send}. */
     void add(final ToolAnswer answer) {
-        final byte[] bytes = ToolProtocol.toBytes(answer);
-        unsent.addLast(bytes);
+        if (isCutOff || socket.isClosed()) {
+            return;
+        }
+        byte[] bytes = ToolProtocol.toBytes(answer);
+        if (!tryHold(bytes.length)) {
+            // The last thing that the tool hears, so that it does not go on with a gap.
+            isCutOff = true;
+            bytes = ToolProtocol.toBytes(ToolAnswer.failed("The budget for clients has no room. Error CS_ERR_NO_MEMORY\n"));
+            account.take(bytes.length);
+        }
+        if (unsent.isEmpty()) {
+lastReadNs = System.nanoTime();
+}
+unsent.addLast(bytes);
         unsentBytes += bytes.length;
+    }
+
+    /** Takes room in the budget until the call ends; counts a refusal if there is none. */
+    boolean tryHold(final long bytes) {
+        final boolean isTaken = account.tryTake(bytes, account.heldBytes() + bytes <= SMALL_BYTES);
+        if (!isTaken) {
+            budget.onRefused("the answer to a tool");
+        }
+        return isTaken;
+    }
+
+    /** Whether there will be no more answers, because there was no room for one. */
+    boolean isCutOff() {
+        return isCutOff;
+    }
+
+    /** Returns all room. */
+    void onEnded() {
+        unsent.clear();
+        account.close();
     }
 
     /** Sends as much as there is room for. Returns false if the tool is gone, or does not read. */
@@ -79,12 +125,16 @@ final class ToolCall {
                 return false;
             }
             sent += count;
+if (count > 0) {
+lastReadNs = System.nanoTime();
+}
             unsentBytes -= count;
             if (sent == answer.length) {
-                unsent.removeFirst();
+                account.release(unsent.removeFirst().length);
                 sent = 0;
             } else if (count == 0) {
-                return unsentBytes < UNSENT_MAX_BYTES;
+                return unsentBytes < UNSENT_MAX_BYTES
+ && (unsentBytes <= SMALL_BYTES || System.nanoTime() - lastReadNs < HANGS_NS);
             }
         }
         return !socket.isClosed();

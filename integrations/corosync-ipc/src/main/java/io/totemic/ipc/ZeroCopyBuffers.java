@@ -29,19 +29,22 @@ final class ZeroCopyBuffers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
     private static final Pattern NAME = Pattern.compile("/(dev/shm|var/run|run)/corosync_zerocopy-[A-Za-z0-9]{6}");
     private static final int BUFFERS_MAX = 4096;
-    private static final int HANDLE_OFFSET = 8;
+    private static final int BUFFER_BYTES = 256;
+private static final int HANDLE_OFFSET = 8;
     private static final int LENGTH_OFFSET = 48;
     private static final int MESSAGE_OFFSET = 56;
     private static final ThreadLocal<UnsafeBuffer> SCRATCH =
             ThreadLocal.withInitial(() -> new UnsafeBuffer(ByteBuffer.allocateDirect(Handshake.MESSAGE_MAX_BYTES)));
 
-    private final ClientSocket.Peer peer;
+    private final ClientChannel channel;
+private final ClientSocket.Peer peer;
     private final Map<Long, SharedFile> files = new HashMap<>();
     private long lastHandle;
     private boolean isRefusalLogged;
 
-    ZeroCopyBuffers(final ClientSocket.Peer peer) {
-        this.peer = peer;
+    ZeroCopyBuffers(final ClientChannel channel) {
+this.channel = channel;
+peer = channel.socket().peer();
     }
 
     /** Takes over a file of the client. */
@@ -52,7 +55,7 @@ final class ZeroCopyBuffers implements AutoCloseable {
         try {
             final SharedFile file = SharedFile.adopt(Path.of(path), peer.uid());
             SCRATCH.get().putLong(0, ++lastHandle);
-            if (files.size() == BUFFERS_MAX || !file.write(HANDLE_OFFSET, SCRATCH.get(), 0, Long.BYTES)) {
+            if (files.size() == BUFFERS_MAX || !file.write(HANDLE_OFFSET, SCRATCH.get(), 0, Long.BYTES) || !channel.tryHold(BUFFER_BYTES, "a zero-copy buffer")) {
                 file.close();
                 return refuse(ClientError.NO_RESOURCES, "there is no room beside the " + files.size() + " that it has");
             }
@@ -94,7 +97,8 @@ final class ZeroCopyBuffers implements AutoCloseable {
             return ClientError.NOT_EXIST;
         }
         file.close();
-        return ClientError.OK;
+channel.release(BUFFER_BYTES);
+return ClientError.OK;
     }
 
     @Override

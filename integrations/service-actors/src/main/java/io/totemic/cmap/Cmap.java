@@ -100,6 +100,12 @@ public final class Cmap {
     /** The subscriber is notified of changes from now on, with this number. */
     public record Tracking(long tracker) implements Answer {}
 
-    /** Notifies a subscriber of a change. */
-    public record Changed(long tracker, CmapChange change) {}
+    /** Notifies a subscriber of a change: once for all its trackers, or their number could flood its mailbox. */
+    public record Changed(java.util.List<Long> trackers, CmapChange change) {
+
+        /** For one tracker. */
+        public Changed(final long tracker, final CmapChange change) {
+            this(java.util.List.of(tracker), change);
+        }
+    }
 }

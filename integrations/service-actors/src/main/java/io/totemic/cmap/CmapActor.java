@@ -4,6 +4,10 @@
  */
 package io.totemic.cmap;
 
+import java.util.Map;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import io.totemic.cmap.core.WritableKeys;
 import io.totemic.cmap.core.CmapChange;
 import io.totemic.cmap.core.CmapRefusal;
 import io.totemic.cmap.core.CmapStore;
@@ -38,12 +42,17 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
 
     private static final Duration STATISTICS_ARE_FRESH = Duration.ofMillis(100);
     private static final Duration STATISTICS_ARE_COMPARED = Duration.ofMillis(1500);
-    private static final Cmap.Done DONE = new Cmap.Done();
+    private static final List<String> SETTINGS = List.of("uidgid.", "logging.", "quorum.");
+private static final Cmap.Done DONE = new Cmap.Done();
 
     private record Subscription(long number, Cmap.Name map, CmapTracker tracker, ActorRef<Cmap.Changed> subscriber) {}
 
     private final TimerScheduler<Cmap.Command> timers;
     private final Statistics source;
+    private final KeyRoom room;
+
+    /** What each key that a user has written takes of the room. */
+    private final Map<String, Integer> taken = new HashMap<>();
     private final CmapStore store = new CmapStore();
     private final Effects<CmapChange> changes = new Effects<>();
     private final TreeMap<Long, Subscription> subscriptions = new TreeMap<>();
@@ -60,14 +69,20 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
 
     /** The behaviour of an empty map, with statistics from {@code source}. */
     public static Behavior<Cmap.Command> create(final Statistics source) {
-        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new CmapActor(context, timers, source)));
+        return create(source, KeyRoom.UNLIMITED);
+    }
+
+    /** The same, with limited room for the keys of users. */
+    public static Behavior<Cmap.Command> create(final Statistics source, final KeyRoom room) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new CmapActor(context, timers, source, room)));
     }
 
     private CmapActor(
             final ActorContext<Cmap.Command> context,
             final TimerScheduler<Cmap.Command> timers,
-            final Statistics source) {
-        super(context);
+            final Statistics source, final KeyRoom room) {
+super(context);
+this.room = room;
         this.timers = timers;
         this.source = source;
     }
@@ -87,8 +102,8 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
                     read(m.map(), values -> m.replyTo().tell(new Cmap.Listed(CmapStore.below(values, m.prefix()))));
                     return this;
                 })
-                .onMessage(Cmap.Set.class, m -> write(m, m.map(), () -> store.set(m.key(), m.value(), changes)))
-                .onMessage(Cmap.Delete.class, m -> write(m, m.map(), () -> store.delete(m.key(), changes)))
+                .onMessage(Cmap.Set.class, m -> write(m, m.map(), () -> set(m.key(), m.value())))
+                .onMessage(Cmap.Delete.class, m -> write(m, m.map(), () -> set(m.key(), null)))
                 .onMessage(Cmap.Adjust.class, m -> write(m, m.map(), () -> store.adjust(m.key(), m.step(), changes)))
                 .onMessage(Cmap.Publish.class, m -> {
                     m.values().forEach((key, value) -> store.put(key, value, changes));
@@ -136,6 +151,22 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
         return this;
     }
 
+    /** Sets a key, or deletes it if {@code value} is null. */
+    private CmapRefusal set(final String key, final CmapValue value) {
+        final int bytes = CmapStore.bytesOf(key, value);
+        final int growth = bytes - taken.getOrDefault(key, 0);
+        final boolean isAllowed = CmapStore.isKey(key) && !CmapStore.isReadOnly(key) && WritableKeys.refusalOf(key, value) == null;
+        if (isAllowed && growth > 0 && !room.tryTake(growth, SETTINGS.stream().anyMatch(key::startsWith))) {
+            return CmapRefusal.NO_ROOM;
+        }
+        final CmapRefusal refusal = value == null ? store.delete(key, changes) : store.set(key, value, changes);
+        if (refusal == null) {
+            room.release(Math.max(0, -growth));
+            taken.compute(key, (same, before) -> value == null ? null : bytes);
+        }
+        return refusal;
+    }
+
     private Behavior<Cmap.Command> onTrack(final Cmap.Track track) {
         final CmapRefusal refusal = refusalOf(track);
         if (refusal != null) {
@@ -165,11 +196,13 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
     }
 
     private void tell(final Cmap.Name map, final CmapChange change) {
-        for (final Subscription subscription : subscriptions.values()) {
-            if (subscription.map() == map && subscription.tracker().wants(change)) {
-                subscription.subscriber().tell(new Cmap.Changed(subscription.number(), change));
-            }
-        }
+        final Map<ActorRef<Cmap.Changed>, List<Long>> trackersOf = new LinkedHashMap<>();
+for (final Subscription subscription : subscriptions.values()) {
+if (subscription.map() == map && subscription.tracker().wants(change)) {
+trackersOf.computeIfAbsent(subscription.subscriber(), first -> new ArrayList<>()).add(subscription.number());
+}
+}
+trackersOf.forEach((subscriber, trackers) -> subscriber.tell(new Cmap.Changed(trackers, change)));
     }
 
     /** Passes a map to {@code reader}, at once unless it must be computed. */

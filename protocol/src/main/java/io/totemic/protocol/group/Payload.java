@@ -4,6 +4,7 @@
  */
 package io.totemic.protocol.group;
 
+import io.totemic.annotation.InternalApi;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.List;
 public final class Payload {
 
     private final int length;
+    private final int offset;
+    private final int wholeLength;
 
     /**
      * Null once the bytes are joined. Written after {@link #joined}, so a thread that reads null here finds the joined
@@ -26,7 +29,13 @@ public final class Payload {
     private volatile byte[] joined;
 
     private Payload(final int length, final List<ByteBuffer> pieces, final byte[] joined) {
+        this(length, pieces, joined, 0, length);
+    }
+
+    private Payload(final int length, final List<ByteBuffer> pieces, final byte[] joined, final int offset, final int wholeLength) {
         this.length = length;
+        this.offset = offset;
+        this.wholeLength = wholeLength;
         this.joined = joined;
         this.pieces = pieces;
     }
@@ -45,6 +54,24 @@ public final class Payload {
             length += piece.remaining();
         }
         return new Payload(length, own, null);
+    }
+
+    /** The bytes at {@code offset} of a longer payload. Only listeners that ask for parts receive one. */
+    @InternalApi
+    public static Payload part(final ByteBuffer bytes, final int offset, final int wholeLength) {
+        return new Payload(bytes.remaining(), List.of(bytes.slice()), null, offset, wholeLength);
+    }
+
+    /** Where a {@link #part} begins in its payload; else 0. */
+    @InternalApi
+    public int offset() {
+        return offset;
+    }
+
+    /** The length of the payload that a {@link #part} belongs to; else {@link #length()}. */
+    @InternalApi
+    public int wholeLength() {
+        return wholeLength;
     }
 
     /** Length in bytes, 0 or more. */

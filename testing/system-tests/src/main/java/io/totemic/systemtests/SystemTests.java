@@ -5,6 +5,7 @@
 package io.totemic.systemtests;
 
 import io.totemic.systemtests.budget.BudgetScenario;
+import io.totemic.systemtests.clients.GreedyClientsScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
@@ -37,7 +38,8 @@ import picocli.CommandLine.Command;
             FirstMessageScenario.class,
             FloodScenario.class,
             FullHeapScenario.class,
-            GroupsScenario.class,
+            GreedyClientsScenario.class,
+GroupsScenario.class,
             HostileScenario.class,
             HttpLoadScenario.class,
             IdleLinksScenario.class,

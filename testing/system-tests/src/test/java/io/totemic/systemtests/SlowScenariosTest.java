@@ -55,7 +55,8 @@ final class SlowScenariosTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "idle-links",
+                "greedy-clients",
+"idle-links",
                 "links",
                 "links --mode active",
                 "lost-group",

@@ -18,9 +18,10 @@ public final class Outbox {
     static final int CREDIT_BYTES = 1024 * 1024;
 
     /** About the memory that a message needs beside its payload. */
-    static final int MESSAGE_BYTES = 64;
+    public static final int MESSAGE_BYTES = 64;
 
-    private static final int RECEIPT_BYTES = CREDIT_BYTES / 4;
+    /** Little, because an idle client keeps this much of the budget. */
+private static final int RECEIPT_BYTES = 16 * 1024;
 
     /**
      * Messages to be sent.
@@ -35,9 +36,14 @@ public final class Outbox {
 
     /** Adds a message of the client. */
     public void add(final byte[] message) {
+        add(message, (long) message.length + MESSAGE_BYTES);
+    }
+
+    /** Adds a message that takes {@code bytes} of the credit. */
+    public void add(final byte[] message, final long bytes) {
         messages.add(message);
-        owedBytes += message.length + MESSAGE_BYTES;
-        unaskedBytes += message.length + MESSAGE_BYTES;
+        owedBytes += bytes;
+        unaskedBytes += bytes;
     }
 
     /** Whether all messages are known to have been accepted. */
@@ -67,10 +73,12 @@ public final class Outbox {
         owedBytes -= receiptBytes;
     }
 
-    /** Discards what can no longer be sent. Receipts that were asked for still come. */
-    public void clear() {
+    /** Discards what can no longer be sent. Receipts that were asked for still come. Returns the credit that is free now. */
+    public long clear() {
+        final long freedBytes = unaskedBytes;
         messages.clear();
-        owedBytes -= unaskedBytes;
+        owedBytes -= freedBytes;
         unaskedBytes = 0;
+        return freedBytes;
     }
 }

@@ -126,6 +126,9 @@ public final class SharedRing {
     /** Bytes of the messages before {@code index} that are in the scratch buffer and not in the file yet. */
     private int stagedBytes;
 
+    /** Where the message begins that was read last. */
+    private int lastIndex;
+
     private boolean isGone;
 
     /**
@@ -203,9 +206,17 @@ public final class SharedRing {
         messageOffset = aheadOffset + CHUNK_HEADER_BYTES;
         aheadOffset += chunkWords * WORD;
         aheadBytes -= chunkWords * WORD;
+        lastIndex = index;
         index = wrap(index + chunkWords);
         counted--;
         return length;
+    }
+
+    /** Leaves the message that {@link #next} has just read in the ring, to be read again. */
+    public void putBack() {
+        index = lastIndex;
+        counted++;
+        aheadBytes = 0;
     }
 
     /** A number in the header; -1 if the file is too short. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc.core;
 
+import io.totemic.protocol.group.Payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -13,38 +14,41 @@ class PartsOfMessageTest {
 
     private static final int CONTINUED = 2;
 
-    private final PartsOfMessage parts = new PartsOfMessage();
-
     @Test
-    void shouldPutAMessageTogether() {
-        assertThat(parts.add(part(CpgMessages.FIRST_PART, 7, "abc"))).isEqualTo(ClientError.OK);
-        assertThat(parts.add(part(CONTINUED, 7, "de"))).isEqualTo(ClientError.OK);
-        assertThat(parts.take()).isNull();
-        assertThat(parts.add(part(CpgMessages.LAST_PART, 7, "fg"))).isEqualTo(ClientError.OK);
+    void shouldPutAKeptMessageTogether() {
+        final PartsOfMessage parts = new PartsOfMessage(7, true);
+        parts.add(part(CpgMessages.FIRST_PART, 7, "abc"));
+        parts.add(part(CONTINUED, 7, "de"));
+        assertThat(parts.isComplete()).isFalse();
 
-        assertThat(parts.take()).isEqualTo("abcdefg".getBytes(StandardCharsets.US_ASCII));
-        assertThat(parts.take()).as("once").isNull();
+        parts.add(part(CpgMessages.LAST_PART, 7, "fg"));
+
+        assertThat(parts.isComplete()).isTrue();
+        assertThat(parts.kept()).isEqualTo("abcdefg".getBytes(StandardCharsets.US_ASCII));
     }
 
     @Test
-    void shouldBeginAgainWithAFirstPart() {
+    void shouldSayWhereAPartBelongsThatIsPassedOn() {
+        final PartsOfMessage parts = new PartsOfMessage(7, false);
         parts.add(part(CpgMessages.FIRST_PART, 7, "abc"));
-        parts.add(part(CpgMessages.FIRST_PART, 2, "xy"));
 
-        assertThat(parts.take()).isEqualTo("xy".getBytes(StandardCharsets.US_ASCII));
+        final Payload second = parts.add(part(CONTINUED, 7, "de"));
+
+        assertThat(second.bytes()).isEqualTo("de".getBytes(StandardCharsets.US_ASCII));
+        assertThat(second.offset()).isEqualTo(3);
+        assertThat(second.wholeLength()).isEqualTo(7);
+        assertThat(parts.kept()).isNull();
     }
 
     @Test
     void shouldRefuseWhatDoesNotFit() {
-        assertThat(parts.add(part(CONTINUED, 7, "abc"))).as("no begin").isEqualTo(ClientError.INVALID_PARAM);
-        assertThat(parts.add(part(CpgMessages.FIRST_PART, Integer.MAX_VALUE, "a")))
-                .isEqualTo(ClientError.TOO_BIG);
-        assertThat(parts.add(part(CpgMessages.FIRST_PART, -1, "a"))).isEqualTo(ClientError.TOO_BIG);
+        assertThat(PartsOfMessage.isLength(Integer.MAX_VALUE)).isFalse();
+        assertThat(PartsOfMessage.isLength(-1)).isFalse();
+        final PartsOfMessage parts = new PartsOfMessage(4, true);
         parts.add(part(CpgMessages.FIRST_PART, 4, "abc"));
-        assertThat(parts.add(part(CpgMessages.LAST_PART, 4, "de")))
-                .as("too much")
-                .isEqualTo(ClientError.INVALID_PARAM);
-        assertThat(parts.take()).isNull();
+
+        assertThat(parts.add(part(CpgMessages.LAST_PART, 4, "de"))).isNull();
+        assertThat(parts.isComplete()).isFalse();
     }
 
     private static ClientRequest part(final int kind, final int wholeBytes, final String text) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc.linux;
 
+import java.util.concurrent.locks.LockSupport;
 import com.sun.jna.Native;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.Handshake;
@@ -121,7 +122,7 @@ public final class LocalClient implements AutoCloseable {
             if (System.nanoTime() - startNs > PATIENCE_NS) {
                 throw new IOException("nothing came");
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(50_000);
             length = ring.next();
         }
         final byte[] message = new byte[length];

@@ -15,5 +15,7 @@ public enum CmapRefusal {
     /** The value does not fit its type, or the operation does not fit the type. */
     VALUE_RULE,
     /** This cannot be tracked in this map. */
-    NOT_SUPPORTED
+    NOT_SUPPORTED,
+/** The budget for clients has no room for the key. */
+NO_ROOM
 }

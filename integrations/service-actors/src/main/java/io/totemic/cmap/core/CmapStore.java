@@ -21,7 +21,8 @@ import java.util.TreeMap;
  */
 public final class CmapStore {
 
-    private static final int KEY_MIN_CHARACTERS = 3;
+    private static final int ENTRY_BYTES = 160;
+private static final int KEY_MIN_CHARACTERS = 3;
     private static final int KEY_MAX_CHARACTERS = 255;
 
     private static final List<String> READ_ONLY_PREFIXES = List.of(
@@ -73,6 +74,11 @@ public final class CmapStore {
                 || (character >= 'A' && character <= 'Z')
                 || (character >= '0' && character <= '9')
                 || "._-/:".indexOf(character) >= 0;
+    }
+
+    /** About the memory that a key needs with its value; 0 for a value of null. */
+    public static int bytesOf(final String key, final CmapValue value) {
+        return value == null ? 0 : ENTRY_BYTES + key.length() + value.lengthBytes();
     }
 
     /** Whether users may not change this key in Corosync either; {@link WritableKeys} refuses more. */

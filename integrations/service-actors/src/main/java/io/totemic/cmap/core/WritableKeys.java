@@ -42,7 +42,7 @@ public final class WritableKeys {
      *
      * @param value null to delete the key
      */
-    static CmapRefusal refusalOf(final String key, final CmapValue value) {
+    public static CmapRefusal refusalOf(final String key, final CmapValue value) {
         final boolean isUnderstood;
         if (key.equals(DEBUG)) {
             isUnderstood = value == null

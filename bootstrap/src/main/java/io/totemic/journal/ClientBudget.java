@@ -1,0 +1,220 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.journal;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+
+/**
+ * The memory that all clients of a node, C programs and HTTP, may make it hold together.
+ *
+ * <p>Clients can take seven eighths of it. Another sixteenth is for small requests, so that a modest client works
+ * beside greedy ones. The rest is room for events, which arrive whether there is room or not; whoever holds them slows
+ * their senders down. Safe from any thread.
+ */
+@InternalApi
+public final class ClientBudget {
+
+    /** The smallest limit: a few connections and messages of 1 MiB must fit. */
+    public static final long LIMIT_MIN_BYTES = 8L << 20;
+
+    private static final Logger LOG = NodeLoggers.get("totemic.IPC");
+    private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int WARNING_PERCENT = 80;
+
+    /** What memory is used for. What a client can keep for ever has only a share, so that the rest keeps moving. */
+    public enum Use {
+        /** Connections of C programs. */
+        CONNECTIONS(2),
+        /** Messages that the ring has not delivered yet. */
+        MESSAGES(1),
+        /** Events that programs have not read yet. */
+        EVENTS(1),
+        /** Keys of the configuration map. A list of all of them takes several times as much. */
+        KEYS(32),
+        /** Trackers, iterators and buffers of C programs, and answers to tools. */
+        HANDLES(8),
+        /** Connections, requests, responses, downloads and listeners of HTTP. */
+        HTTP(2);
+
+        private final int divisor;
+
+        Use(final int divisor) {
+            this.divisor = divisor;
+        }
+    }
+
+    /** The figures of one moment. {@code refusals} counts requests that were refused or made to wait. */
+    public record Usage(long usedBytes, long limitBytes, long refusals) {
+
+        /** Whether operators are warned. */
+        public boolean isNearlyFull() {
+            return usedBytes * 100 >= limitBytes * WARNING_PERCENT;
+        }
+
+        /** The warning. */
+        public String sentence() {
+            return "clients use " + (usedBytes >> 20) + " of the " + (limitBytes >> 20)
+                    + " MiB of their budget; beyond it they wait or are refused (totemic.clients.budget)";
+        }
+    }
+
+    private final long limitBytes;
+    private final long[] bytesByUse = new long[Use.values().length];
+    private volatile long usedBytes;
+    private volatile long eventBytes;
+    private long refusals;
+    private long warnedAtNs = System.nanoTime() - WARNING_INTERVAL_NS;
+    private long refusalLoggedAtNs = warnedAtNs;
+
+    /** A budget of {@code limitBytes}; 0 for a quarter of the heap. */
+    public ClientBudget(final long limitBytes) {
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        this.limitBytes = limitBytes == 0 ? Math.max(LIMIT_MIN_BYTES, heapBytes / 4) : Math.max(LIMIT_MIN_BYTES, limitBytes);
+        if (limitBytes != 0 && limitBytes < LIMIT_MIN_BYTES) {
+            LOG.warn("totemic.clients.budget is {} bytes; the least is {} MiB, which is used", limitBytes, LIMIT_MIN_BYTES >> 20);
+        } else if (limitBytes > heapBytes / 2) {
+            LOG.warn("totemic.clients.budget is more than half of the heap of {} MiB: clients can exhaust it", heapBytes >> 20);
+        }
+    }
+
+    /** An account that holds nothing yet. */
+    public Account open(final Use use) {
+        return new Account(use, 0);
+    }
+
+    /** An account whose first {@code prepaidBytes} cost nothing, because another account holds them. */
+    public Account open(final Use use, final long prepaidBytes) {
+        return new Account(use, prepaidBytes);
+    }
+
+    /** The figures now. */
+    public synchronized Usage usage() {
+        return new Usage(usedBytes, limitBytes, refusals);
+    }
+
+    /** The most that can ever be taken for this use. */
+    public long mostBytes(final Use use) {
+        return Math.min(limitBytes / use.divisor, limitBytes - limitBytes / 8);
+    }
+
+    /** Whether clients must keep up with their events, because there is little room for more. */
+    public boolean isTight() {
+        return eventBytes > limitBytes / 4 || usedBytes > limitBytes - limitBytes / 4;
+    }
+
+    /** Whether events have used up the room that was left for them. */
+    public boolean isExceeded() {
+        return usedBytes > limitBytes;
+    }
+
+    /** Whether there is room for events again. */
+    public boolean isRelieved() {
+        return usedBytes <= limitBytes - limitBytes / 16;
+    }
+
+    /** A client was refused or made to wait, for example with "a connection". */
+    public synchronized void onRefused(final String what) {
+        refusals++;
+        if (System.nanoTime() - refusalLoggedAtNs >= WARNING_INTERVAL_NS) {
+            refusalLoggedAtNs = System.nanoTime();
+            LOG.warn(
+                    "The budget for clients has no room for {}: {} of {} MiB are used, {} refusals so far"
+                            + " (totemic.clients.budget)",
+                    what,
+                    usedBytes >> 20,
+                    limitBytes >> 20,
+                    refusals);
+        }
+    }
+
+    private boolean hasRoom(final Use use, final long bytes, final boolean isSmall) {
+        final long most = mostBytes(use);
+        final long ofUse = bytesByUse[use.ordinal()] + bytes;
+        return isSmall
+                ? ofUse <= most + most / 8 && usedBytes - eventBytes + bytes <= limitBytes - limitBytes / 16
+                : ofUse <= most && usedBytes + bytes <= limitBytes - limitBytes / 8;
+    }
+
+    private synchronized boolean tryAdd(final Use use, final long bytes, final boolean isSmall) {
+        if (!hasRoom(use, bytes, isSmall)) {
+            return false;
+        }
+        add(use, bytes);
+        return true;
+    }
+
+    private synchronized void add(final Use use, final long bytes) {
+        bytesByUse[use.ordinal()] += bytes;
+        usedBytes += bytes;
+        eventBytes = bytesByUse[Use.EVENTS.ordinal()];
+        if (bytes > 0 && usage().isNearlyFull() && System.nanoTime() - warnedAtNs >= WARNING_INTERVAL_NS) {
+            warnedAtNs = System.nanoTime();
+            LOG.warn("Nearly full: {}", usage().sentence());
+        }
+    }
+
+    /** What one client holds for one use. Closing it returns everything. */
+    public final class Account implements AutoCloseable {
+
+        private final Use use;
+        private final long prepaidBytes;
+        private long heldBytes;
+        private boolean isClosed;
+
+        private Account(final Use use, final long prepaidBytes) {
+            this.use = use;
+            this.prepaidBytes = prepaidBytes;
+        }
+
+        /** Takes {@code bytes} if there is room. */
+        public boolean tryTake(final long bytes) {
+            return tryTake(bytes, false);
+        }
+
+        /** The same; a request that {@code isSmall} may use the room that is kept for such requests. */
+        public synchronized boolean tryTake(final long bytes, final boolean isSmall) {
+            final long cost = costOf(bytes);
+            if (isClosed || (cost > 0 && !tryAdd(use, cost, isSmall))) {
+                return false;
+            }
+            heldBytes += bytes;
+            return true;
+        }
+
+        /** Counts bytes that are in memory already, whether there is room or not. */
+        public synchronized void take(final long bytes) {
+            if (!isClosed) {
+                final long cost = costOf(bytes);
+                heldBytes += bytes;
+                if (cost != 0) {
+                    add(use, cost);
+                }
+            }
+        }
+
+        /** Returns bytes that were taken. */
+        public void release(final long bytes) {
+            take(-bytes);
+        }
+
+        /** What this account holds. */
+        public synchronized long heldBytes() {
+            return heldBytes;
+        }
+
+        private long costOf(final long bytes) {
+            return Math.max(0, heldBytes + bytes - prepaidBytes) - Math.max(0, heldBytes - prepaidBytes);
+        }
+
+        @Override
+        public synchronized void close() {
+            release(heldBytes);
+            isClosed = true;
+        }
+    }
+}

@@ -1,0 +1,15 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.cpg.core;
+
+/** How far a member is behind that keeps its unread events outside the group service, and who has to wait for it. */
+public enum Lag {
+    /** Nobody waits. */
+    NONE,
+    /** The senders of its group wait, on all nodes. */
+    GROUP,
+    /** Its node has no room for more, so the whole ring waits. */
+    RING
+}
