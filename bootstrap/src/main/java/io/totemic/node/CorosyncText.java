@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import io.totemic.protocol.Shown;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException.BadValue;
 import com.typesafe.config.ConfigList;
@@ -31,7 +32,7 @@ public final class CorosyncText {
     /**
      * The text of these sections.
      *
-     * @throws BadValue for an unknown section, with its origin
+     * @throws BadValue for an unknown section, or a key or value that would become another line, with its origin
      */
     public static String of(final Config sections) {
         final StringBuilder text = new StringBuilder();
@@ -52,6 +53,9 @@ public final class CorosyncText {
             final String around,
             final String indent,
             final StringBuilder text) {
+        if (key.chars().anyMatch(character -> "\n\r:{}#".indexOf(character) >= 0)) {
+            throw new BadValue(value.origin(), ROOT + around + Shown.text(key), "is not a known key");
+        }
         if (value instanceof ConfigObject section) {
             final String path = around + key;
             if (ConfigKeys.findSection(path).isEmpty()) {
@@ -63,11 +67,12 @@ public final class CorosyncText {
         } else if (value instanceof ConfigList list) {
             list.forEach(element -> write(key, element, around, indent, text));
         } else {
-            text.append(indent)
-                    .append(key)
-                    .append(": ")
-                    .append(value.unwrapped())
-                    .append('\n');
+            final String written = String.valueOf(value.unwrapped());
+            // The value is not shown, because it may be the key. One that was read from a file may end with a line feed.
+            if (written.stripTrailing().indexOf('\n') >= 0 || written.strip().equals("{")) {
+                throw new BadValue(value.origin(), ROOT + around + key, "must be one line of text, and not a brace");
+            }
+            text.append(indent).append(key).append(": ").append(written).append('\n');
         }
     }
 }

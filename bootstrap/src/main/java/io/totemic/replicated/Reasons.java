@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.protocol.Shown;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.core.Replica;
@@ -155,7 +156,7 @@ final class Reasons {
     /** The arguments of {@code totemic state} for the node that has this file. */
     private static String directoryOf(final Path stateFile) {
         final Path folder = stateFile.resolve("..").normalize();
-        return folder.resolve("..").normalize() + " --node-id "
+        return Shown.word(folder.resolve("..").normalize()) + " --node-id "
                 + folder.getFileName().toString().replace("replicas_", "");
     }
 
@@ -164,8 +165,7 @@ final class Reasons {
         if (shortage == null) {
             return "the ring is changing";
         }
-        final String begin = "; to continue without it, run totemic data recover or call Replicas.forceRecovery(\""
-                + group + "\") on one node"
+        final String begin = "; to continue without it, run totemic data recover or call Replicas.forceRecovery(" + Shown.literal(group) + ") on one node"
                 + stray.map(path -> ". " + ofStray(path)).orElse("");
         if (shortage.missingDisks() > 0) {
             return "the state is durable, and needs durable replicas on more than half of the nodes: "
@@ -182,8 +182,7 @@ final class Reasons {
             return "too few replicas are here, so one crash could lose a command"
                     + (shortage.absent().isEmpty() ? "" : ": " + has(shortage.absent()) + " none")
                     + "; open it on more nodes, or accept that risk with totemic data recover"
-                    + " or Replicas.forceRecovery(\""
-                    + group + "\")";
+                    + " or Replicas.forceRecovery(" + Shown.literal(group) + ")";
         }
         if (shortage.isLost() && shortage.isDurable()) {
             return (shortage.forgotten().isEmpty()

@@ -4,6 +4,7 @@
  */
 package io.totemic.storage;
 
+import io.totemic.protocol.Shown;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.log.NodeLoggers;
@@ -115,7 +116,7 @@ public record StoredState(
 
     /** What an operator can do about the durable state of another cluster in this directory. */
     public static String remedy(final String path, final NodeId node) {
-        final String directory = path + " --node-id " + node;
+        final String directory = Shown.word(path) + " --node-id " + node;
         return "To start without it, run totemic state set-aside " + directory
                 + "; to use it in this cluster, run totemic state adopt " + directory;
     }

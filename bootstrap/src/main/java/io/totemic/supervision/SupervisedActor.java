@@ -242,7 +242,7 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
             SUPERVISOR.warn(
                     "{}: the actor is interrupted. It is at {}",
                     name,
-                    occupation.stack().stream().map(String::valueOf).collect(Collectors.joining("\n\tat ")));
+                    occupation.stack().stream().map(String::valueOf).collect(Collectors.joining(", called by ")));
         }
         occupation.interrupt();
         if (kills == 2) {

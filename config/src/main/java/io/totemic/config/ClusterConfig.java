@@ -73,7 +73,7 @@ public record ClusterConfig(
      * @throws IOException if the file cannot be read
      */
     public static ParsedConfig read(final Path file) throws IOException {
-        return CorosyncConfParser.parse(file.toString(), decode(Files.readAllBytes(file)));
+        return CorosyncConfParser.parse(file.toString(), decode(SmallFile.read(file)));
     }
 
     /**

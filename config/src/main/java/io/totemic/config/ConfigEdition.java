@@ -65,7 +65,7 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
      * @throws IOException if the file cannot be read
      */
     public static String textOf(final Path file) throws IOException {
-        return ClusterConfig.decode(Files.readAllBytes(file));
+        return ClusterConfig.decode(SmallFile.read(file));
     }
 
     /**

@@ -4,6 +4,7 @@
  */
 package io.totemic.config;
 
+import io.totemic.protocol.Shown;
 import java.util.Objects;
 
 /**
@@ -33,6 +34,6 @@ public record ConfigNotice(String file, int line, String key, String text) {
      */
     @Override
     public String toString() {
-        return Place.of(file, line) + key + ": " + text;
+        return Shown.text(Place.of(file, line) + key + ": " + text);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.config;
 
+import io.totemic.protocol.Shown;
 import java.util.Objects;
 
 /**
@@ -33,6 +34,6 @@ public record ConfigProblem(String file, int line, String key, String rule) {
      */
     @Override
     public String toString() {
-        return Place.of(file, line) + key + " " + rule;
+        return Shown.text(Place.of(file, line) + key + " " + rule);
     }
 }

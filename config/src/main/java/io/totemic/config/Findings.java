@@ -11,7 +11,10 @@ import java.util.List;
 /** Collects the problems and notices of one file while it is parsed. Not thread-safe. */
 final class Findings {
 
-    private final String file;
+    /** A file that is no configuration has a problem in each line. */
+private static final int KEPT_MAX = 1000;
+
+private final String file;
     private final List<ConfigProblem> problems = new ArrayList<>();
     private final List<ConfigNotice> notices = new ArrayList<>();
 
@@ -24,11 +27,15 @@ final class Findings {
     }
 
     void problem(final int line, final String key, final String rule) {
-        problems.add(new ConfigProblem(file, line, key, rule));
+        if (problems.size() < KEPT_MAX) {
+problems.add(new ConfigProblem(file, line, key, rule));
+}
     }
 
     void notice(final int line, final String key, final String text) {
-        notices.add(new ConfigNotice(file, line, key, text));
+        if (notices.size() < KEPT_MAX) {
+notices.add(new ConfigNotice(file, line, key, text));
+}
     }
 
     boolean hasProblems() {

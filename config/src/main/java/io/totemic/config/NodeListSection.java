@@ -4,6 +4,7 @@
  */
 package io.totemic.config;
 
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,8 @@ final class NodeListSection {
 
     private static final int LINKS = LinkConfig.LINKS_MAX;
 
-    private static final long HIGH_BIT = 1L << 31;
+    private static final int NODES_MAX = FrameLayout.PROCESSOR_COUNT_MAX;
+private static final long HIGH_BIT = 1L << 31;
 
     private final Findings findings;
     private final SectionValues totem;
@@ -73,7 +75,10 @@ final class NodeListSection {
         if (isIntact && nodes.isEmpty()) {
             findings.problem(0, "nodelist", "has no node, must have a section for each node: multicast finds none");
         }
-        if (totem.isSet("clear_node_high_bit") && nodes.stream().allMatch(node -> node.isSet("nodeid"))) {
+        if (nodes.size() > NODES_MAX) {
+ findings.problem(sections.get(NODES_MAX).line(), "nodelist", "has " + nodes.size() + " nodes, must have at most " + NODES_MAX);
+ }
+ if (totem.isSet("clear_node_high_bit") && nodes.stream().allMatch(node -> node.isSet("nodeid"))) {
             findings.notice(
                     totem.line("clear_node_high_bit"),
                     totem.path("clear_node_high_bit"),

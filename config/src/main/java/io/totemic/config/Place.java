@@ -4,6 +4,8 @@
  */
 package io.totemic.config;
 
+import io.totemic.protocol.Shown;
+
 /** Formats the location to which a message refers, as the start of that message. */
 final class Place {
 
@@ -24,25 +26,8 @@ final class Place {
         if (text.isEmpty()) {
             return "empty";
         }
-        final StringBuilder line = new StringBuilder();
-        text.codePoints()
-                .limit(MAX_SHOWN)
-                .forEach(codePoint -> line.appendCodePoint(isPrintable(codePoint) ? codePoint : '?'));
-        if (text.codePointCount(0, text.length()) > MAX_SHOWN) {
-            line.append("...");
-        }
-        return line.toString();
-    }
-
-    private static boolean isPrintable(final int codePoint) {
-        return switch (Character.getType(codePoint)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR,
-                    Character.SURROGATE,
-                    Character.UNASSIGNED -> false;
-            default -> true;
-        };
+        return text.codePointCount(0, text.length()) > MAX_SHOWN
+                ? Shown.text(text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN))) + "..."
+                : Shown.text(text);
     }
 }

@@ -60,12 +60,12 @@ public final class WrittenKeys {
      * @throws IOException if one of the files cannot be read
      */
     public static SortedMap<String, Value> read(final Path file) throws IOException {
-        final WrittenKeys keys = new WrittenKeys().with(ClusterConfig.decode(Files.readAllBytes(file)));
+        final WrittenKeys keys = new WrittenKeys().with(ClusterConfig.decode(SmallFile.read(file)));
         final Path users = file.toAbsolutePath().resolveSibling("uidgid.d");
         if (Files.isDirectory(users)) {
             try (DirectoryStream<Path> more = Files.newDirectoryStream(users, Files::isRegularFile)) {
                 for (final Path each : more) {
-                    keys.with(ClusterConfig.decode(Files.readAllBytes(each)));
+                    keys.with(ClusterConfig.decode(SmallFile.read(each)));
                 }
             }
         }

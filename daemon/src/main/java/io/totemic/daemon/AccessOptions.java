@@ -26,13 +26,13 @@ final class AccessOptions {
     @Option(
             names = "--https-client-ca",
             paramLabel = "FILE",
-            description = "Authorities, as PEM, whose certificates admit clients to changes.")
+            description = "Authorities, as PEM, whose certificates admit clients to changes, entries and backups.")
     private Path clientAuthorities;
 
     @Option(
             names = "--http-token-file",
             paramLabel = "FILE",
-            description = "Bearer token that admits clients to changes.")
+            description = "Bearer token that admits clients to changes, entries and backups.")
     private Path tokenFile;
 
     @Option(names = "--http-writable", description = "Allow changes with the token or a client certificate.")

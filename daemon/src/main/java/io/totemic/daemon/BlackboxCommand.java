@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.protocol.Shown;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.daemon.recorder.Recording;
@@ -148,7 +149,7 @@ final class BlackboxCommand implements Callable<Integer> {
         }
         out.printf(
                 "Node %s of cluster %s, started %s, %s%n",
-                recording.node(), recording.cluster(), at(recording.began()), end(file, whole));
+                recording.node(), Shown.text(recording.cluster()), at(recording.began()), end(file, whole));
         for (final Recording.Entry entry : recording.entries()) {
             if (entry.missing() == Recording.Missing.ALL
                     || (hasFrames && entry.missing() != Recording.Missing.NOTHING)) {
@@ -157,7 +158,7 @@ final class BlackboxCommand implements Callable<Integer> {
             // The log says the same as the other events.
             if (entry.isLog() || (hasFrames && entry.isFrequent())) {
                 out.printf(
-                        "%s %s%n", at(recording.timeOf(entry)), entry.isLog() ? entry.text() : inWords(entry.text()));
+                        "%s %s%n", at(recording.timeOf(entry)), Shown.text(entry.isLog() ? entry.text() : inWords(entry.text())));
             }
         }
         out.println();

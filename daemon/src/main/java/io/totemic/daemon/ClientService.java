@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClientService {
 
-    private static final Logger IPC = LoggerFactory.getLogger("totemic.IPC");
+    private static final Logger IPC = NodeLoggers.get("totemic.IPC");
     private static final String KEY = "totemic.corosync_clients";
     private static final WrittenKeys.Value AUTOMATIC = new WrittenKeys.Value(null, "auto");
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.protocol.Shown;
 import java.io.PrintWriter;
 
 /** Prints what {@code totemic doctor} finds, and counts it. */
@@ -35,7 +36,7 @@ final class Diagnosis {
     }
 
     private void print(final String verdict, final String topic, final String text) {
-        out.printf("%-9s %-10s %s%n", verdict, topic, text);
+        out.printf("%-9s %-10s %s%n", verdict, topic, Shown.text(text));
     }
 
     /** Prints the sum. Returns the exit status. */

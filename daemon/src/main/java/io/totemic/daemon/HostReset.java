@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.config.WrittenKeys;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * @param own the state directory of the node
  */
 record HostReset(Path corosync, NodeFolder own) {
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final Path OF_COROSYNC = Path.of("/var/lib/corosync");
 
     /** For the service {@code corosync}, before its node opens the state. Nothing here keeps it from starting. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.Keys;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.protocol.KeyStatus;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeyReload {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
     private static final long ANSWER_LIMIT_S = 5;
     private static final long PAUSE_MS = 200;
     private static final int ATTEMPTS = 150;

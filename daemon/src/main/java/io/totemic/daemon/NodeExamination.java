@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.protocol.Shown;
 import io.totemic.aeron.AeronLinks;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
@@ -203,7 +204,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
             problems.forEach(problem -> diagnosis.obstacle(
                     "state",
                     problem,
-                    "look at it with totemic state show " + directory
+                    "look at it with totemic state show " + Shown.word(directory)
                             + "; totemic state set-aside gives a fresh start"));
             if (problems.isEmpty()) {
                 diagnosis.fine("state", directory.toString());

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -43,7 +44,7 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
     /** The default address for HTTP. */
     static final String DEFAULT_HTTP = "127.0.0.1:7626";
 
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final String NODE = "node";
     private static final String CONFIG = "--config";
     private static final String SHORT_CONFIG = "-c";
@@ -130,7 +131,7 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             return run(edition, self, NodeTrace.open(traceFile, self, config), recorder, isForClients);
         } catch (final StartFailure failure) {
             if (isLogging) {
-                MAIN.error(failure.getMessage());
+                failure.getMessage().lines().forEach(MAIN::error);
             }
             if (!isOnStandardError) {
                 System.err.println(failure.getMessage());

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.Keys;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RekeyRequestWatcher implements AutoCloseable {
 
-    private static final Logger TOTEM = LoggerFactory.getLogger("totemic.TOTEM");
+    private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
     private static final long INTERVAL_MS = 1_000;
     private static final long ANSWER_LIMIT_S = 10;
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigChange;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReloadableFile implements ConfigurationFile {
 
-    private static final Logger CFG = LoggerFactory.getLogger("totemic.CFG");
+    private static final Logger CFG = NodeLoggers.get("totemic.CFG");
 
     private static final long ANSWER_WITHIN_S = 5;
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.RunDirectory;
 import io.totemic.ipc.linux.NotificationSocket;
 import io.totemic.ipc.linux.ThisProcess;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** The node as a service of its host: what a service manager expects of it. Nothing here keeps a node from starting. */
 final class ServiceProcess {
 
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final String READY = "READY=1\n";
     private static final String SOCKET = "NOTIFY_SOCKET";
     private static final String DESCRIPTOR = "TOTEMIC_NOTIFY_FD";

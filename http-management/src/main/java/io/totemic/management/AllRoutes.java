@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.log.NodeLoggers;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AllRoutes extends AllDirectives implements AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(AllRoutes.class);
+    private static final Logger LOG = NodeLoggers.get(AllRoutes.class);
 
     /** Their errors had another media type before there were problem details. */
     private static final Set<String> PLAIN = Set.of(

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.log.NodeLoggers;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /** {@code PUT} and {@code DELETE /cluster/cmap/KEY}: change the configuration map of this node. */
 final class CmapWriteRoutes extends AllDirectives {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.CMAP");
+    private static final Logger LOG = NodeLoggers.get("totemic.CMAP");
     private static final ObjectMapper JSON = new ObjectMapper()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.Replicas;
 import io.totemic.replicated.BackupWriter;
 import io.totemic.replicated.Backups;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /** The routes by which operators see, back up and recover replicated state. */
 final class StateRoutes extends AllDirectives {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger LOG = NodeLoggers.get("totemic.REPLICA");
 
     /** Below the 20 s after which Pekko gives up a request. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(15);

@@ -4,6 +4,7 @@
  */
 package io.totemic.log;
 
+import io.totemic.protocol.Shown;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.Marker;
@@ -11,7 +12,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** Passes each line to another logger, either at once or by way of a queue. */
+/** Passes each line to another logger, either at once or by way of a queue, and keeps it one line of text. */
 final class DeferringLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1L;
 
@@ -35,7 +36,7 @@ final class DeferringLogger extends LegacyAbstractLogger {
             final Object[] arguments,
             final Throwable cause) {
         // Formatted here, because the arguments may change.
-        final String text = MessageFormatter.basicArrayFormat(pattern, arguments);
+        final String text = Shown.text(String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments)));
         if (defers.getAsBoolean()) {
             queue.add(() -> write(level, text, cause));
         } else {
@@ -43,8 +44,9 @@ final class DeferringLogger extends LegacyAbstractLogger {
         }
     }
 
-    private void write(final Level level, final String text, final Throwable cause) {
-        switch (level) {
+    private void write(final Level level, final String text, final Throwable failure) {
+final Throwable cause = ShownFailure.of(failure);
+switch (level) {
             case TRACE -> target.trace(text, cause);
             case DEBUG -> target.debug(text, cause);
             case INFO -> target.info(text, cause);

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.recorder;
 
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * disk in a page fault keeps the JVM from its next safepoint, and so stops all threads. Not thread-safe.
  */
 final class FilePart implements RecordedLines.Sink {
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final int BATCH_BYTES = 64 * 1024;
 
     private final FileChannel channel;

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.recorder;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.NodeProbe;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
@@ -40,7 +41,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     /** How long a frame may wait until it is in the file, apart from the time for which the thread gets no core. */
     public static final long INTERVAL_MS = 50;
 
-    private static final Logger MAIN = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final int QUEUED_MAX = 1 << 14;
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS);
 

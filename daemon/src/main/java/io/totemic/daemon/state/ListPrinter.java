@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.state;
 
+import io.totemic.protocol.Shown;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ final class ListPrinter {
 
     void print(final List<JsonNode> items, final List<String> fields, final PrintWriter out) {
         if (isJson) {
-            items.forEach(out::println);
+            items.forEach(item -> out.println(Shown.json(item.toString())));
             return;
         }
         final List<List<String>> rows = new ArrayList<>();
@@ -59,6 +60,6 @@ final class ListPrinter {
         final String text = value.isArray()
                 ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
                 : value.asText();
-        return value.isNull() || text.isEmpty() ? "-" : text.replaceAll("\\p{C}", "?");
+        return value.isNull() || text.isEmpty() ? "-" : Shown.text(text);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.state;
 
+import io.totemic.config.SmallFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.management.status.TlsSocket;
@@ -112,7 +113,7 @@ final class NodeClient {
             throw new IOException("the token is not sent in the clear: use a loopback address, or https://HOST:PORT");
         }
         final String token =
-                Files.readString(tokenFile, StandardCharsets.ISO_8859_1).strip();
+                new String(SmallFile.read(tokenFile), StandardCharsets.ISO_8859_1).strip();
         if (!token.matches("\\p{Graph}+")) {
             throw new IOException(tokenFile + " does not contain a token");
         }

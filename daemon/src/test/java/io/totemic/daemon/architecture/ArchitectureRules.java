@@ -191,6 +191,19 @@ final class ArchitectureRules {
                 || (owner.equals("java.lang.System") && target.getName().equals("identityHashCode"));
     }
 
+    /** Names from users stay text in the log, because all lines pass through the same loggers. */
+    ArchRule logsKeepNamesText() {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackages(root + ".log..", root + ".simulation..")
+                .should()
+                .callMethodWhere(describe(
+                        "gets a logger from SLF4J",
+                        call -> call.getTargetOwner().getName().equals("org.slf4j.LoggerFactory")
+                                && call.getName().equals("getLogger")))
+                .because("loggers come from NodeLoggers");
+    }
+
     /** What may run on the ring loop or on a replica's thread never waits for an appender. */
     ArchRule urgentCodeQueuesItsLog() {
         return noClasses()

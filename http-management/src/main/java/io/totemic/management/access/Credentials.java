@@ -4,6 +4,7 @@
  */
 package io.totemic.management.access;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.annotation.InternalApi;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class Credentials {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
     private static final String BEARER = "Bearer ";
 
     private final AccessSettings settings;

@@ -4,6 +4,8 @@
  */
 package io.totemic.management.access;
 
+import io.totemic.config.SmallFile;
+import io.totemic.log.NodeLoggers;
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
 @InternalApi
 public final class TlsEngines {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.MAIN");
+    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
     private static final char[] NO_PASSWORD = {};
 
     private final HttpsSettings settings;
@@ -74,7 +76,7 @@ public final class TlsEngines {
 
     private static String content(final Path file) {
         try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+            return new String(SmallFile.read(file), StandardCharsets.ISO_8859_1);
         } catch (final IOException reportedWhenParsed) {
             return "";
         }

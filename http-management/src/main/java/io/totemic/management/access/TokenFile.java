@@ -4,6 +4,7 @@
  */
 package io.totemic.management.access;
 
+import io.totemic.config.SmallFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ final class TokenFile {
                         "its mode is " + PosixFilePermissions.toString(mode) + ", must give other users no access");
             }
             final String token =
-                    Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+                    new String(SmallFile.read(file), StandardCharsets.ISO_8859_1).strip();
             if (!TOKEN.matcher(token).matches()) {
                 throw new UnusableFileException(file, "a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
             }

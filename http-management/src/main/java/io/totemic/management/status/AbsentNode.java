@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.protocol.Shown;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
@@ -22,7 +23,8 @@ final class AbsentNode {
     private static final int LOG_BYTES = 16 * 1024;
 
     private final String sentence;
-    private final Path configFile;
+    /** Null if the node may not have a file. */
+private final Path configFile;
 
     AbsentNode(final String address, final String reason, final Path configFile) {
         sentence = "no node answers at " + address + ": " + reason;
@@ -30,15 +32,18 @@ final class AbsentNode {
     }
 
     String json() {
-        return "{\"verdict\":\""
-                + TerminalText.printable(sentence).replace("\\", "\\\\").replace("\"", "\\\"")
-                + "\",\"level\":\"unknown\"}\n";
+        return "{\"verdict\":" + Shown.literal(sentence) + ",\"level\":\"unknown\"}\n";
     }
 
     String text(final boolean isColoured) {
         final TerminalText text = new TerminalText(isColoured);
         text.line(TerminalText.RED, "", sentence);
-        text.title(configFile.toString());
+        if (configFile == null) {
+ text.line(TerminalText.PLAIN, TerminalText.INDENT, "an application serves HTTP only if it starts a ManagementServer or, with Spring Boot, sets"
+ + " totemic.http.address; for a node of totemic node, name its file with --config");
+ return text.toString();
+ }
+ text.title(configFile.toString());
         try {
             final ParsedConfig parsed = ClusterConfig.read(configFile);
             parsed.problems().forEach(problem -> text.line(TerminalText.RED, TerminalText.INDENT, problem.toString()));
@@ -70,10 +75,7 @@ final class AbsentNode {
                     "node " + node.nodeId() + (node.name().isEmpty() ? "" : " (" + node.name() + ")") + " at "
                             + String.join(" ", node.ringAddresses()));
         }
-        text.line(
-                TerminalText.PLAIN,
-                TerminalText.INDENT,
-                "start the node of this host with: totemic node --config " + configFile);
+        text.command("start the node of this host with", "totemic node --config " + Shown.word(configFile));
         text.line(TerminalText.PLAIN, TerminalText.INDENT, "see what it did last with: totemic blackbox --last 10m");
         final LogTargets log = config.logging().targets();
         if (log.logfile().isOn()) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,7 @@ public final class StatusClient {
                                  https://HOST:PORT for HTTPS
               --ca FILE          certificates to trust for HTTPS, by default those of Java
               --config FILE      what to read if no node answers, by default
-                                 /etc/corosync/corosync.conf
+                                 /etc/corosync/corosync.conf without --node
 
             exit status: 0 all is well, 1 quorate, but something needs attention,
             2 no quorum, 3 no node answers
@@ -50,7 +51,7 @@ public final class StatusClient {
     private static final int UNKNOWN = 3;
 
     private String node = NodeQuestion.DEFAULT_NODE;
-    private String config = DEFAULT_CONFIG;
+    private String config;
     private Path authorities;
     private boolean isJson;
 
@@ -121,7 +122,7 @@ public final class StatusClient {
             final NodeQuestion.Answer answer = node.startsWith(HTTPS)
                     ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path)
                     : NodeQuestion.ask(node, path);
-            print(answer.success());
+            print(isJson ? Shown.json(answer.success().stripTrailing()) + (answer.success().endsWith("\n") ? "\n" : "") : answer.success());
             return statusOf(answer.header(LEVEL));
         } catch (final IOException unreachable) {
             return printAbsence(unreachable.getMessage(), isColoured);
@@ -129,7 +130,10 @@ public final class StatusClient {
     }
 
     private int printAbsence(final String reason, final boolean isColoured) {
-        final AbsentNode absent = new AbsentNode(node, reason, Path.of(config));
+        // The file of this host says nothing about a node that was named, which may be part of an application.
+final boolean isOfThisHost = node.equals(NodeQuestion.DEFAULT_NODE) && Files.exists(Path.of(DEFAULT_CONFIG));
+final String file = config == null && isOfThisHost ? DEFAULT_CONFIG : config;
+final AbsentNode absent = new AbsentNode(node, reason, file == null ? null : Path.of(file));
         print(isJson ? absent.json() : absent.text(isColoured));
         return UNKNOWN;
     }

@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.protocol.Shown;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ public final class StatusPage {
                 .map(node -> clipped(node.name(), NAME_MAX))
                 .toList();
         final List<String> addresses = view.nodes().stream()
-                .map(node -> TerminalText.printable(String.join(" ", node.addresses())))
+                .map(node -> Shown.text(String.join(" ", node.addresses())))
                 .toList();
         final int nameWidth = width(names);
         final int addressWidth = width(addresses);
@@ -177,7 +178,7 @@ public final class StatusPage {
     }
 
     private static String clipped(final String value, final int width) {
-        final String shown = TerminalText.printable(value);
+        final String shown = Shown.text(value);
         return shown.length() <= width ? shown : shown.substring(0, width - 1) + "…";
     }
 }

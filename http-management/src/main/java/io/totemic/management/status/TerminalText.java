@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.protocol.Shown;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +42,7 @@ final class TerminalText {
         final List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(begin);
         boolean isBegun = false;
-        for (final String word : printable(words).split(BREAK)) {
+        for (final String word : Shown.text(words).split(BREAK)) {
             if (isBegun && line.length() + 1 + word.length() > COLUMNS) {
                 lines.add(line.toString());
                 line = new StringBuilder(further);
@@ -57,15 +58,9 @@ final class TerminalText {
         }
     }
 
-    /**
-     * The text without control characters: names of groups, for example, come from any program on any node, and must
-     * not control the terminal.
-     */
-    static String printable(final String value) {
-        return value.codePoints()
-                .map(character -> Character.isISOControl(character) ? '?' : character)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+    /** Writes a command in one line, however long, so that it can be copied. */
+    void command(final String purpose, final String command) {
+        text.append(INDENT).append(Shown.text(purpose + ": " + command)).append('\n');
     }
 
     @Override

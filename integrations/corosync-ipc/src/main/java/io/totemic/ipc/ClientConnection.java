@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 abstract class ClientConnection extends AbstractBehavior<Object> {
 
-    static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
+    static final Logger LOG = NodeLoggers.get("totemic.IPC");
 
     private static final int REQUESTS_AT_ONCE = 64;
     private static final int FLUSH_DELAY_MAX_MS = 32;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ClientLoop extends AbstractExecutorService implements Runnable {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
+    private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final int TASKS_BETWEEN_POLLS = 64;
     private static final ThreadLocal<ClientLoop> HERE = new ThreadLocal<>();
 

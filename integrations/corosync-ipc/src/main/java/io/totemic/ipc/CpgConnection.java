@@ -50,7 +50,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     private static final long ACKNOWLEDGED_BYTES = WINDOW_BYTES / 8;
 
     /** Beginnings of the names of groups whose members in the node would have to hold whatever a client sends. */
-    private static final List<String> OWN_GROUPS = List.of(ClusterCommands.GROUP, "totemic.map/", "totemic.lock/", "totemic.locks/");
+    private static final List<String> OWN_GROUPS = List.of(ClusterCommands.GROUP, "totemic.budget", "totemic.map/", "totemic.lock/", "totemic.locks/");
 
     /** About the memory that an element of an iterator needs. */
     private static final int NEXT_BYTES = 64;

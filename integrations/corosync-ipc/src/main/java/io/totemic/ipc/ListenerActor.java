@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.journal.ClientBudget;
 import java.util.Map;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ListenerActor extends AbstractBehavior<Object> {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
+    private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final int TRY_AGAIN = 11;
     private static final int NO_MEMORY = 12;
     private static final int NO_ACCESS = 13;

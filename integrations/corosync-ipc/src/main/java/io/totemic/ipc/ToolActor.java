@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.journal.ClientBudget;
 import io.totemic.TotemicNode;
 import io.totemic.ipc.core.QuorumNews;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /** Serves Totemic's own tools. Each call of a tool is one connection with one {@linkplain ToolProtocol request}. */
 final class ToolActor extends AbstractBehavior<Object> {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
+    private static final Logger LOG = NodeLoggers.get("totemic.IPC");
 
     private static final int CALLS_AT_ONCE = 64;
     private static final int SEND_DELAY_MS = 5;

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.ipc.linux.Host;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /** The socket at which tools find the node. Is opened again if its name is removed. Used only on the client loop. */
 final class ToolSocket {
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
+    private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final Path NAMESPACE = Path.of("/proc/self/ns/net");
     private static final int INSPECTION_INTERVAL_MS = 500;
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.TotemicNode;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
@@ -24,7 +25,7 @@ final class WaitForAllKey {
 
     static final String KEY = WritableKeys.CANCEL_WAIT_FOR_ALL;
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.VOTEQ");
+    private static final Logger LOG = NodeLoggers.get("totemic.VOTEQ");
 
     private WaitForAllKey() {}
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.Handshake;
 import io.totemic.ipc.linux.ClientSocket;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>Used only on the client loop.
  */
 final class ZeroCopyBuffers implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.IPC");
+    private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final Pattern NAME = Pattern.compile("/(dev/shm|var/run|run)/corosync_zerocopy-[A-Za-z0-9]{6}");
     private static final int BUFFERS_MAX = 4096;
     private static final int BUFFER_BYTES = 256;

@@ -4,6 +4,7 @@
  */
 package io.totemic.coordination;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
@@ -45,7 +46,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
     /** Until the node of Totemic has started. */
     private static final Duration TAKEOVER_DELAY_UNKNOWN = Duration.ofSeconds(10);
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.PEKKO");
+    private static final Logger LOG = NodeLoggers.get("totemic.PEKKO");
 
     sealed interface Command {}
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.coordination;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.Totemic;
 import io.totemic.lock.Locks;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** What the leases and the downing provider of an actor system share: its Totemic node, and a table of locks. */
 final class PekkoNode implements Extension {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.PEKKO");
+    private static final Logger LOG = NodeLoggers.get("totemic.PEKKO");
     private static final String TABLE = "pekko-leases";
 
     private static final class Id extends ExtensionId<PekkoNode> {

@@ -4,6 +4,7 @@
  */
 package io.totemic.coordination;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.protocol.QuorumVerdict;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class ResolverGuard {
 
     private static final String RESOLVER = "pekko.cluster.split-brain-resolver";
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.PEKKO");
+    private static final Logger LOG = NodeLoggers.get("totemic.PEKKO");
 
     private final ActorSystem system;
     private final PekkoNode shared;

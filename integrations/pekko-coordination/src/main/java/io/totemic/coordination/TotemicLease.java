@@ -4,6 +4,7 @@
  */
 package io.totemic.coordination;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.calls.Callbacks;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TotemicLease extends Lease {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.PEKKO");
+    private static final Logger LOG = NodeLoggers.get("totemic.PEKKO");
     private static final Pattern OF_SHARD_COORDINATOR =
             Pattern.compile(".*-singleton-.*/system/[^/]+/[^/]+Coordinator");
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import io.totemic.log.NodeLoggers;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.embedded.EmbeddedNode;
@@ -41,7 +42,7 @@ final class ConfiguredNode {
                 .map(plain -> http.tokenFile() == null ? plain : plain.withTokenFile(Path.of(http.tokenFile())));
         if (properties.alone()
                 && (!properties.peers().isEmpty() || properties.dns().name() != null)) {
-            LoggerFactory.getLogger("totemic.MAIN")
+            NodeLoggers.get("totemic.MAIN")
                     .warn("totemic.alone is set, so the peers are ignored: this instance shares no lock or map");
         }
         final Config config = PropertyConfig.of(properties);

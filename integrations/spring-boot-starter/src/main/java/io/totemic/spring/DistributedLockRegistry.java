@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import io.totemic.log.NodeLoggers;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -76,7 +77,7 @@ final class DistributedLockRegistry implements LockRegistry {
         }
         // The methods of DistributedLock itself: lock(ttl) and tryLock(waitTime, ttl).
         if (!hasWarned.getAndSet(true)) {
-            LoggerFactory.getLogger("totemic.LOCK")
+            NodeLoggers.get("totemic.LOCK")
                     .warn("The time to live of a DistributedLock has no effect: a lock of Totemic is held until it is"
                             + " unlocked, or its node ends or is cut off");
         }

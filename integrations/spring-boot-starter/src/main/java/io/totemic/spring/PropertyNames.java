@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.node.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,6 +136,6 @@ final class PropertyNames {
     }
 
     private static void warn(final String finding) {
-        LoggerFactory.getLogger("totemic.MAIN").warn("{}", finding);
+        NodeLoggers.get("totemic.MAIN").warn("{}", finding);
     }
 }

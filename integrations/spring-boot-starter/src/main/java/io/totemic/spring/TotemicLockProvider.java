@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import io.totemic.log.NodeLoggers;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.totemic.Quorum;
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCloseable {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.LOCK");
+    private static final Logger LOG = NodeLoggers.get("totemic.LOCK");
 
     /** A TTL is longer by this, and is renewed if its confirmation took longer: the job gets all of its time. */
     private static final Duration ANSWER_MARGIN = Duration.ofSeconds(1);

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.notify.core;
 
+import io.totemic.protocol.Shown;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +21,7 @@ public record Report(String text, Map<String, String> facts) {
     private static final String PREFIX = "TOTEMIC_";
 
     public Report {
+ text = Shown.text(text);
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 
@@ -33,13 +35,8 @@ public record Report(String text, Map<String, String> facts) {
 
     Report with(final String name, final String value) {
         final TreeMap<String, String> more = new TreeMap<>(facts);
-        more.put(PREFIX + name, printable(value));
+        more.put(PREFIX + name, Shown.text(value));
         return new Report(text, more);
-    }
-
-    /** Programs choose their own names. Control characters in them must not reach a shell, a log or a terminal. */
-    static String printable(final String value) {
-        return value.replaceAll("\\p{Cntrl}", "?");
     }
 
     /**

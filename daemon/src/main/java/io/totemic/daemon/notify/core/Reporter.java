@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.notify.core;
 
+import io.totemic.protocol.Shown;
 import io.totemic.daemon.notify.core.NodeEvents.Event;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -103,7 +104,7 @@ public final class Reporter {
     }
 
     private Report client(final Event event) {
-        final String program = Report.printable(event.program());
+        final String program = Shown.text(event.program());
         return about(
                         nodes.self(),
                         event.connected() ? "client-connected" : "client-disconnected",

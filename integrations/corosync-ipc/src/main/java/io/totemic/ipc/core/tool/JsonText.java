@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc.core.tool;
 
+import io.totemic.protocol.Shown;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,6 @@ import java.util.stream.Collectors;
  * Writes JSON. Loading a library for these few fields would keep the client loop, and thereby all clients, waiting.
  */
 final class JsonText {
-
-    private static final int FIRST_PRINTABLE = 0x20;
 
     /** A number that may be too large for a {@code long}. */
     record Digits(String digits) {
@@ -45,21 +44,6 @@ final class JsonText {
         if (value instanceof List<?> values) {
             return values.stream().map(JsonText::of).collect(Collectors.joining(", ", "[", "]"));
         }
-        return value instanceof String text ? quoted(text) : String.valueOf(value);
-    }
-
-    private static String quoted(final String text) {
-        final StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            final char each = text.charAt(i);
-            if (each < FIRST_PRINTABLE) {
-                quoted.append(String.format("\\u%04x", (int) each));
-            } else if (each == '"' || each == '\\') {
-                quoted.append('\\').append(each);
-            } else {
-                quoted.append(each);
-            }
-        }
-        return quoted.append('"').toString();
+        return value instanceof String text ? Shown.literal(text) : String.valueOf(value);
     }
 }
