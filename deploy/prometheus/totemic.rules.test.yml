@@ -76,6 +76,30 @@ tests:
               summary: "Node 3 runs, but is sick: data_lost"
               description: "The other nodes go on without it. totemic status names the remedy."
 
+  - name: clients fill their budget, and are refused
+    interval: 15s
+    input_series:
+      - {series: 'totemic_client_budget_used_bytes{instance="a:7626"}', values: "79x8 85x16"}
+      - {series: 'totemic_client_budget_limit_bytes{instance="a:7626"}', values: "100x25"}
+      - {series: 'totemic_client_budget_refusals_total{instance="a:7626"}', values: "0x20 3x4"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: TotemicClientBudgetNearlyFull}
+      - {eval_time: 4m, alertname: TotemicClientsRefused}
+      - eval_time: 5m
+        alertname: TotemicClientBudgetNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "a:7626"}
+            exp_annotations:
+              summary: "Clients of a:7626 use 85% of their budget"
+              description: "Look for a program or HTTP client that does not read, or raise totemic.clients.budget."
+      - eval_time: 6m
+        alertname: TotemicClientsRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: "a:7626"}
+            exp_annotations:
+              summary: "a:7626 refuses clients, or makes them wait"
+              description: "The log of the node says what the budget for clients had no room for."
+
   - name: a map fills up, and then the budget
     interval: 15s
     input_series:

@@ -125,6 +125,21 @@ groups:
           summary: "{{ $labels.group }} on {{ $labels.instance }} refuses calls with FULL"
           description: "totemic status says whether its own limit or the budget is reached."
 
+      - alert: TotemicClientBudgetNearlyFull
+        expr: totemic_client_budget_used_bytes / totemic_client_budget_limit_bytes >= 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Clients of {{ $labels.instance }} use {{ $value | humanizePercentage }} of their budget"
+          description: "Look for a program or HTTP client that does not read, or raise totemic.clients.budget."
+
+      - alert: TotemicClientsRefused
+        expr: increase(totemic_client_budget_refusals_total[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses clients, or makes them wait"
+          description: "The log of the node says what the budget for clients had no room for."
+
       - alert: TotemicNoLastWill
         expr: totemic_last_will == 0
         for: 5m

@@ -4,16 +4,16 @@
  */
 package io.totemic;
 
-import io.totemic.cpg.core.Lag;
-import io.totemic.protocol.group.Payload;
 import io.totemic.annotation.InternalApi;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
+import io.totemic.cpg.core.Lag;
 import io.totemic.node.NodeRequests;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;

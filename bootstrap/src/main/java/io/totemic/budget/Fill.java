@@ -4,11 +4,13 @@
  */
 package io.totemic.budget;
 
+import io.totemic.annotation.InternalApi;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
 /** When something with a limit counts as nearly full, and how that is said. */
-final class Fill {
+@InternalApi
+public final class Fill {
     private static final long KIBIBYTE = 1024;
     private static final long MEBIBYTE = 1024 * KIBIBYTE;
     private static final int WARNING_PERCENT = 80;
@@ -18,7 +20,8 @@ final class Fill {
 
     private Fill() {}
 
-    static boolean isNearlyFull(final long bytes, final long limitBytes) {
+    /** Whether operators are warned. */
+    public static boolean isNearlyFull(final long bytes, final long limitBytes) {
         return limitBytes > 0 && 100 * bytes >= WARNING_PERCENT * limitBytes;
     }
 
@@ -27,12 +30,12 @@ final class Fill {
     }
 
     /** Such as "51.5 of 64 MiB". */
-    static String of(final long bytes, final long limitBytes) {
+    public static String of(final long bytes, final long limitBytes) {
         return inUnit(bytes, unitOf(limitBytes)) + " of " + of(limitBytes);
     }
 
     /** Such as "64 MiB". */
-    static String of(final long bytes) {
+    public static String of(final long bytes) {
         return inUnit(bytes, unitOf(bytes)) + (unitOf(bytes) == MEBIBYTE ? " MiB" : " KiB");
     }
 

@@ -40,6 +40,16 @@ public sealed interface Content {
             Optional<Long> ttlSeconds,
             Optional<NodeId> owner) {}
 
-    /** A lock, with the node of each request. */
-    record QueuedLock(String key, boolean isShared, String token, List<NodeId> holders, List<NodeId> waiters) {}
+    /**
+     * A lock, with the node of each request.
+     *
+     * @param sinceMs when this replica applied the grant; empty if the grant came with the state
+     */
+    record QueuedLock(
+            String key,
+            boolean isShared,
+            String token,
+            List<NodeId> holders,
+            List<NodeId> waiters,
+            Optional<Long> sinceMs) {}
 }

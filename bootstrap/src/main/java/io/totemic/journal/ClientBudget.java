@@ -5,7 +5,10 @@
 package io.totemic.journal;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.budget.Fill;
 import io.totemic.log.NodeLoggers;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
@@ -24,7 +27,6 @@ public final class ClientBudget {
 
     private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final int WARNING_PERCENT = 80;
 
     /** What memory is used for. What a client can keep for ever has only a share, so that the rest keeps moving. */
     public enum Use {
@@ -53,18 +55,19 @@ public final class ClientBudget {
 
         /** Whether operators are warned. */
         public boolean isNearlyFull() {
-            return usedBytes * 100 >= limitBytes * WARNING_PERCENT;
+            return Fill.isNearlyFull(usedBytes, limitBytes);
         }
 
         /** The warning. */
         public String sentence() {
-            return "clients use " + (usedBytes >> 20) + " of the " + (limitBytes >> 20)
-                    + " MiB of their budget; beyond it they wait or are refused (totemic.clients.budget)";
+            return "clients of this node use " + Fill.of(usedBytes, limitBytes)
+                    + ". At the limit, they wait or are refused: look for one that does not read, or raise"
+                    + " totemic.clients.budget";
         }
     }
 
     private final long limitBytes;
-    private final long[] bytesByUse = new long[Use.values().length];
+    private final Map<Use, Long> bytesByUse = new EnumMap<>(Use.class);
     private volatile long usedBytes;
     private volatile long eventBytes;
     private long refusals;
@@ -74,11 +77,17 @@ public final class ClientBudget {
     /** A budget of {@code limitBytes}; 0 for a quarter of the heap. */
     public ClientBudget(final long limitBytes) {
         final long heapBytes = Runtime.getRuntime().maxMemory();
-        this.limitBytes = limitBytes == 0 ? Math.max(LIMIT_MIN_BYTES, heapBytes / 4) : Math.max(LIMIT_MIN_BYTES, limitBytes);
+        this.limitBytes =
+                limitBytes == 0 ? Math.max(LIMIT_MIN_BYTES, heapBytes / 4) : Math.max(LIMIT_MIN_BYTES, limitBytes);
         if (limitBytes != 0 && limitBytes < LIMIT_MIN_BYTES) {
-            LOG.warn("totemic.clients.budget is {} bytes; the least is {} MiB, which is used", limitBytes, LIMIT_MIN_BYTES >> 20);
+            LOG.warn(
+                    "totemic.clients.budget is {} bytes; the least is {} MiB, which is used",
+                    limitBytes,
+                    LIMIT_MIN_BYTES >> 20);
         } else if (limitBytes > heapBytes / 2) {
-            LOG.warn("totemic.clients.budget is more than half of the heap of {} MiB: clients can exhaust it", heapBytes >> 20);
+            LOG.warn(
+                    "totemic.clients.budget is more than half of the heap of {} MiB: clients can exhaust it",
+                    heapBytes >> 20);
         }
     }
 
@@ -134,7 +143,7 @@ public final class ClientBudget {
 
     private boolean hasRoom(final Use use, final long bytes, final boolean isSmall) {
         final long most = mostBytes(use);
-        final long ofUse = bytesByUse[use.ordinal()] + bytes;
+        final long ofUse = bytesByUse.getOrDefault(use, 0L) + bytes;
         return isSmall
                 ? ofUse <= most + most / 8 && usedBytes - eventBytes + bytes <= limitBytes - limitBytes / 16
                 : ofUse <= most && usedBytes + bytes <= limitBytes - limitBytes / 8;
@@ -149,10 +158,12 @@ public final class ClientBudget {
     }
 
     private synchronized void add(final Use use, final long bytes) {
-        bytesByUse[use.ordinal()] += bytes;
+        bytesByUse.merge(use, bytes, Long::sum);
         usedBytes += bytes;
-        eventBytes = bytesByUse[Use.EVENTS.ordinal()];
-        if (bytes > 0 && usage().isNearlyFull() && System.nanoTime() - warnedAtNs >= WARNING_INTERVAL_NS) {
+        eventBytes = bytesByUse.getOrDefault(Use.EVENTS, 0L);
+        if (bytes > 0
+                && Fill.isNearlyFull(usedBytes, limitBytes)
+                && System.nanoTime() - warnedAtNs >= WARNING_INTERVAL_NS) {
             warnedAtNs = System.nanoTime();
             LOG.warn("Nearly full: {}", usage().sentence());
         }

@@ -14,7 +14,7 @@ import java.util.Map;
 public final class HostConditions {
     private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of());
     private volatile ClientBudget clients = new ClientBudget(0);
-private volatile boolean isWillKept;
+    private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
 

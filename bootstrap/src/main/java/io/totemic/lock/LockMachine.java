@@ -78,6 +78,8 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
         }
     };
 
+    private final GrantTimes times = new GrantTimes(System::currentTimeMillis);
+
     @Override
     public LockState initialState() {
         return LockState.FREE;
@@ -86,6 +88,7 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
     @Override
     public Applied<LockState, Boolean> apply(
             final LockState state, final Change change, final GroupMember sender, final Place place) {
+        times.onApplied(place, () -> Stream.of(state.token()));
         final Owner owner = new Owner(sender, change.requestNumber);
         final LockState next =
                 change.request == Request.ACQUIRE ? state.acquire(owner, place) : state.release(owner, place);
@@ -94,6 +97,7 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
 
     @Override
     public LockState retain(final LockState state, final SortedSet<GroupMember> stayed, final Place place) {
+        times.onApplied(place, () -> Stream.of(state.token()));
         return state.retain(stayed, place);
     }
 
@@ -107,7 +111,8 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
                 false,
                 state.token().toSortableString(),
                 nodes.subList(0, holders),
-                nodes.subList(holders, nodes.size()));
+                nodes.subList(holders, nodes.size()),
+                times.of(state.token()));
         return new Content.LockQueues(
                 holders, from -> holders > 0 && from.isEmpty() ? Stream.of(lock) : Stream.empty());
     }

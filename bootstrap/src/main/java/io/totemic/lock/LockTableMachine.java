@@ -19,6 +19,7 @@ import io.totemic.replicated.Place;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /** The replicated state machine of a lock table, with its codecs. */
@@ -109,6 +110,8 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
         }
     };
 
+    private final GrantTimes times = new GrantTimes(System::currentTimeMillis);
+
     @Override
     public TableState initialState() {
         return TableState.EMPTY;
@@ -117,6 +120,7 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
     @Override
     public Applied<TableState, Outcome> apply(
             final TableState state, final Change change, final GroupMember sender, final Place place) {
+        note(state, place);
         final Owner owner = new Owner(sender, change.requestNumber);
 
         final Changed changed =
@@ -134,7 +138,12 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
 
     @Override
     public TableState retain(final TableState state, final SortedSet<GroupMember> stayed, final Place place) {
+        note(state, place);
         return state.retain(stayed, place);
+    }
+
+    private void note(final TableState state, final Place place) {
+        times.onApplied(place, () -> state.keysFrom("").map(state::token));
     }
 
     @Override
@@ -148,9 +157,14 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
                 Footprint.Kind.LOCKS, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
     }
 
-    private static Content.QueuedLock describe(final TableState state, final String key) {
+    private Content.QueuedLock describe(final TableState state, final String key) {
         final Place token = state.token(key);
         return new Content.QueuedLock(
-                key, state.isShared(key), token.toSortableString(), state.holders(key), state.waiters(key));
+                key,
+                state.isShared(key),
+                token.toSortableString(),
+                state.holders(key),
+                state.waiters(key),
+                state.holders(key).isEmpty() ? Optional.empty() : times.of(token));
     }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.node;
 
-import io.totemic.protocol.Shown;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException.BadValue;
 import com.typesafe.config.ConfigList;
@@ -12,6 +11,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ConfigKeys;
+import io.totemic.protocol.Shown;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -68,7 +68,8 @@ public final class CorosyncText {
             list.forEach(element -> write(key, element, around, indent, text));
         } else {
             final String written = String.valueOf(value.unwrapped());
-            // The value is not shown, because it may be the key. One that was read from a file may end with a line feed.
+            // The value is not shown, because it may be the key. One that was read from a file may end with a line
+            // feed.
             if (written.stripTrailing().indexOf('\n') >= 0 || written.strip().equals("{")) {
                 throw new BadValue(value.origin(), ROOT + around + key, "must be one line of text, and not a brace");
             }

@@ -58,7 +58,7 @@ public final class NodeStarter {
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
 
     private static final String CLIENT_BUDGET = "totemic.clients.budget";
-private static final String STARTED_BEFORE = "the node can be started only once";
+    private static final String STARTED_BEFORE = "the node can be started only once";
 
     private final ActorSystem<?> system;
     private final Executor callbacks;

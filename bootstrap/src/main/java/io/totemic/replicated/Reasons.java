@@ -4,9 +4,9 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.protocol.Shown;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.Shown;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
@@ -165,7 +165,8 @@ final class Reasons {
         if (shortage == null) {
             return "the ring is changing";
         }
-        final String begin = "; to continue without it, run totemic data recover or call Replicas.forceRecovery(" + Shown.literal(group) + ") on one node"
+        final String begin = "; to continue without it, run totemic data recover or call Replicas.forceRecovery("
+                + Shown.literal(group) + ") on one node"
                 + stray.map(path -> ". " + ofStray(path)).orElse("");
         if (shortage.missingDisks() > 0) {
             return "the state is durable, and needs durable replicas on more than half of the nodes: "

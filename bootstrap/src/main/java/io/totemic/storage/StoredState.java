@@ -4,7 +4,6 @@
  */
 package io.totemic.storage;
 
-import io.totemic.protocol.Shown;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.log.NodeLoggers;
@@ -20,6 +19,7 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.Shown;
 import io.totemic.quorum.ExpectedVotesStore;
 import io.totemic.quorum.FileExpectedVotesStore;
 import io.totemic.quorum.FileRosterStore;

@@ -5,27 +5,28 @@
 package io.totemic.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import ch.qos.logback.classic.Logger;
+
 import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
-import org.slf4j.LoggerFactory;
 import com.typesafe.config.ConfigFactory;
+import io.totemic.config.CorosyncConfParser;
 import io.totemic.log.NodeLoggers;
 import io.totemic.node.CorosyncText;
-import io.totemic.storage.StoredState;
 import io.totemic.protocol.NodeId;
-import io.totemic.config.CorosyncConfParser;
+import io.totemic.storage.StoredState;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** What an application's log and settings make of its names and types. */
 final class OddNamesTest {
@@ -61,12 +62,14 @@ final class OddNamesTest {
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .anyMatch(line -> line.contains("acme?ERROR quorum is lost?[2J"))
-                .noneMatch(line -> line.contains("\nERROR") || line.contains("\u001b") || line.contains("Java serializer"));
+                .noneMatch(line ->
+                        line.contains("\nERROR") || line.contains("\u001b") || line.contains("Java serializer"));
     }
 
     @Test
     void shouldLogTheMessagesOfExceptionsAsText() {
-        NodeLoggers.get("totemic.MAIN").warn("failed", new IllegalStateException("outer", new IllegalArgumentException(ODD)));
+        NodeLoggers.get("totemic.MAIN")
+                .warn("failed", new IllegalStateException("outer", new IllegalArgumentException(ODD)));
 
         assertThat(log.list)
                 .filteredOn(line -> line.getMessage().equals("failed"))
@@ -84,7 +87,8 @@ final class OddNamesTest {
                     .hasMessageContaining("totemic.cluster.totem.cluster_name")
                     .hasMessageContaining("one line");
         }
-        assertThat(CorosyncText.of(ConfigFactory.parseMap(Map.of("totem.key", "from a file\n")))).contains("key: from a file");
+        assertThat(CorosyncText.of(ConfigFactory.parseMap(Map.of("totem.key", "from a file\n"))))
+                .contains("key: from a file");
     }
 
     @Test
@@ -97,6 +101,9 @@ final class OddNamesTest {
         final String text = "totem {\nversion: 2\nkey: " + "k".repeat(128) + "\n}\n";
 
         assertThat(CorosyncConfParser.parse("totemic.cluster", text).notices()).isEmpty();
-        assertThat(CorosyncConfParser.parse("corosync.conf", text).notices()).singleElement().asString().contains("in this file");
+        assertThat(CorosyncConfParser.parse("corosync.conf", text).notices())
+                .singleElement()
+                .asString()
+                .contains("in this file");
     }
 }

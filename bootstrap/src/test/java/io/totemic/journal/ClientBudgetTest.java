@@ -5,8 +5,9 @@
 package io.totemic.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import io.totemic.journal.ClientBudget.Use;
+import org.junit.jupiter.api.Test;
 
 final class ClientBudgetTest {
 
@@ -16,7 +17,8 @@ final class ClientBudgetTest {
 
     @Test
     void shouldTakeAQuarterOfTheHeapByDefault() {
-        assertThat(new ClientBudget(0).usage().limitBytes()).isEqualTo(Runtime.getRuntime().maxMemory() / 4);
+        assertThat(new ClientBudget(0).usage().limitBytes())
+                .isEqualTo(Runtime.getRuntime().maxMemory() / 4);
     }
 
     @Test

@@ -7,7 +7,6 @@ package io.totemic.config;
 import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -12,9 +12,9 @@ import java.util.List;
 final class Findings {
 
     /** A file that is no configuration has a problem in each line. */
-private static final int KEPT_MAX = 1000;
+    private static final int KEPT_MAX = 1000;
 
-private final String file;
+    private final String file;
     private final List<ConfigProblem> problems = new ArrayList<>();
     private final List<ConfigNotice> notices = new ArrayList<>();
 
@@ -28,14 +28,14 @@ private final String file;
 
     void problem(final int line, final String key, final String rule) {
         if (problems.size() < KEPT_MAX) {
-problems.add(new ConfigProblem(file, line, key, rule));
-}
+            problems.add(new ConfigProblem(file, line, key, rule));
+        }
     }
 
     void notice(final int line, final String key, final String text) {
         if (notices.size() < KEPT_MAX) {
-notices.add(new ConfigNotice(file, line, key, text));
-}
+            notices.add(new ConfigNotice(file, line, key, text));
+        }
     }
 
     boolean hasProblems() {

@@ -4,8 +4,8 @@
  */
 package io.totemic.config;
 
-import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.codec.FrameLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ final class NodeListSection {
     private static final int LINKS = LinkConfig.LINKS_MAX;
 
     private static final int NODES_MAX = FrameLayout.PROCESSOR_COUNT_MAX;
-private static final long HIGH_BIT = 1L << 31;
+    private static final long HIGH_BIT = 1L << 31;
 
     private final Findings findings;
     private final SectionValues totem;
@@ -76,9 +76,12 @@ private static final long HIGH_BIT = 1L << 31;
             findings.problem(0, "nodelist", "has no node, must have a section for each node: multicast finds none");
         }
         if (nodes.size() > NODES_MAX) {
- findings.problem(sections.get(NODES_MAX).line(), "nodelist", "has " + nodes.size() + " nodes, must have at most " + NODES_MAX);
- }
- if (totem.isSet("clear_node_high_bit") && nodes.stream().allMatch(node -> node.isSet("nodeid"))) {
+            findings.problem(
+                    sections.get(NODES_MAX).line(),
+                    "nodelist",
+                    "has " + nodes.size() + " nodes, must have at most " + NODES_MAX);
+        }
+        if (totem.isSet("clear_node_high_bit") && nodes.stream().allMatch(node -> node.isSet("nodeid"))) {
             findings.notice(
                     totem.line("clear_node_high_bit"),
                     totem.path("clear_node_high_bit"),

@@ -25,8 +25,8 @@ final class ProtectionSection {
     private static final Set<String> MODELS_OF_COROSYNC = Set.of("nss", "openssl", "gcrypt");
     private static final String NONE = "none";
 
-/** The origin of the settings of an application, whose key may come from its code or its environment. */
-private static final String APPLICATION = "totemic.cluster";
+    /** The origin of the settings of an application, whose key may come from its code or its environment. */
+    private static final String APPLICATION = "totemic.cluster";
 
     private final Findings findings;
     private final SectionValues totem;
@@ -119,7 +119,7 @@ private static final String APPLICATION = "totemic.cluster";
                         "has " + lengthBytes + " bytes, must have " + ClusterKey.SECRET_MIN_BYTES + ".."
                                 + ClusterKey.SECRET_MAX_BYTES);
             } else if (!findings.file().equals(APPLICATION)) {
-notice("key", "is in this file: only its owner should be able to read it");
+                notice("key", "is in this file: only its owner should be able to read it");
             }
         }
     }

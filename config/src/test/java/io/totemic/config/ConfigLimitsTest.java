@@ -5,13 +5,14 @@
 package io.totemic.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ConfigLimitsTest {
@@ -19,7 +20,10 @@ final class ConfigLimitsTest {
     @Test
     void shouldRefuseMoreNodesThanAFrameLists() {
         assertThat(withNodes(384).problems()).isEmpty();
-        assertThat(withNodes(385).problems()).singleElement().asString().endsWith("nodelist has 385 nodes, must have at most 384");
+        assertThat(withNodes(385).problems())
+                .singleElement()
+                .asString()
+                .endsWith("nodelist has 385 nodes, must have at most 384");
     }
 
     @Test
@@ -43,7 +47,8 @@ final class ConfigLimitsTest {
         return CorosyncConfParser.parse(
                 "f",
                 IntStream.rangeClosed(1, count)
-                        .mapToObj(id -> "node {\nnodeid: %d\nring0_addr: 127.0.%d.%d\n}\n".formatted(id, id / 200, 1 + id % 200))
+                        .mapToObj(id -> "node {\nnodeid: %d\nring0_addr: 127.0.%d.%d\n}\n"
+                                .formatted(id, id / 200, 1 + id % 200))
                         .collect(Collectors.joining("", "totem {\nversion: 2\nsecauth: off\n}\nnodelist {\n", "}\n")));
     }
 }

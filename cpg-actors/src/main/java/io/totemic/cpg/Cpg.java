@@ -4,9 +4,8 @@
  */
 package io.totemic.cpg;
 
-import io.totemic.cpg.core.Lag;
-import io.totemic.protocol.group.Payload;
 import io.totemic.cpg.core.CpgCounters;
+import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.Subscription;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
@@ -14,6 +13,7 @@ import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;

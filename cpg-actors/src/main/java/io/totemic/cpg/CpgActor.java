@@ -402,9 +402,11 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     @Override
     public void throttle(final CpgEffect.Throttle effect) {
         if (effect.isThrottled() && effect.backlogBytes() == 0) {
-            CPG.warn("Unread events have filled the budget for clients, some for {}: throttling the ring", effect.slowest());
+            CPG.warn(
+                    "Unread events have filled the budget for clients, some for {}: throttling the ring",
+                    effect.slowest());
         } else if (effect.isThrottled()) {
-CPG.warn(
+            CPG.warn(
                     "{} bytes wait for slow members, most for {}: throttling the ring",
                     effect.backlogBytes(),
                     effect.slowest());

@@ -4,13 +4,11 @@
  */
 package io.totemic.cpg;
 
-import io.totemic.cpg.core.Lag;
-import java.nio.ByteBuffer;
-import io.totemic.protocol.group.Payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.cpg.core.CpgMessage;
 import io.totemic.cpg.core.CpgSettings;
+import io.totemic.cpg.core.Lag;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -25,6 +23,7 @@ import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
@@ -36,6 +35,7 @@ import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,9 +95,10 @@ class CpgActorTest {
                 new Cpg.Fence(member, fence -> {}),
                 new Cpg.FencePassed(new Cpg.Fence(member, fence -> {}), Optional.empty()),
                 new Cpg.Consumed(member, 1),
-new Cpg.MulticastPart(member, Payload.part(ByteBuffer.allocate(1), 1, 2 << 20), new CompletableFuture<>()),
-new Cpg.Lagging(member, Lag.GROUP),
-new Cpg.AwaitCapacity(member, new CompletableFuture<>()),
+                new Cpg.MulticastPart(
+                        member, Payload.part(ByteBuffer.allocate(1), 1, 2 << 20), new CompletableFuture<>()),
+                new Cpg.Lagging(member, Lag.GROUP),
+                new Cpg.AwaitCapacity(member, new CompletableFuture<>()),
                 new Cpg.GetGroups(new CompletableFuture<>()),
                 new Cpg.GetCounters(new CompletableFuture<>()),
                 new Cpg.LookAfterStalled(),

@@ -4,10 +4,10 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.protocol.Shown;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.daemon.recorder.Recording;
+import io.totemic.protocol.Shown;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -158,7 +158,8 @@ final class BlackboxCommand implements Callable<Integer> {
             // The log says the same as the other events.
             if (entry.isLog() || (hasFrames && entry.isFrequent())) {
                 out.printf(
-                        "%s %s%n", at(recording.timeOf(entry)), Shown.text(entry.isLog() ? entry.text() : inWords(entry.text())));
+                        "%s %s%n",
+                        at(recording.timeOf(entry)), Shown.text(entry.isLog() ? entry.text() : inWords(entry.text())));
             }
         }
         out.println();

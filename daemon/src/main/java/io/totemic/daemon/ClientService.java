@@ -4,13 +4,13 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.CorosyncClients;
 import io.totemic.ipc.NodeControl;
 import io.totemic.ipc.ServedConfiguration;
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +20,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves programs that use Corosync's client libraries, if that is configured and possible, and logs the outcome in one

@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.config.WrittenKeys;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.storage.NodeFolder;
@@ -21,7 +21,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives the packaged node a fresh start when its host was reset by tools that know only Corosync's files. The node

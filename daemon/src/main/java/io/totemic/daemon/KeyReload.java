@@ -4,9 +4,9 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.Keys;
 import io.totemic.config.ProtectionConfig;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.core.KeyChange;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes the cluster key when a reload finds another one in the key file. Each node loads the key before it agrees to

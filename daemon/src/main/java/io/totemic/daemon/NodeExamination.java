@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.protocol.Shown;
 import io.totemic.aeron.AeronLinks;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
@@ -18,6 +17,7 @@ import io.totemic.config.SubsystemLogging;
 import io.totemic.daemon.state.StateInspection;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -13,6 +12,7 @@ import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.ParsedConfig;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.ipc.linux.SystemLog;
+import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.UnusableFileException;
@@ -28,7 +28,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings with which {@code totemic node} runs a node.

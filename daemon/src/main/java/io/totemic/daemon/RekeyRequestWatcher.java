@@ -4,10 +4,10 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.Keys;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.core.KeyChange;
@@ -20,7 +20,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes requests about keys that an operator on this host places in the state directory. Checks for them once per

@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigChange;
@@ -13,6 +12,7 @@ import io.totemic.config.ConfigException;
 import io.totemic.config.LoggingConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.ServedConfiguration;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
@@ -31,7 +31,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The configuration file of the node in this process, with the files that belong to it: the cluster key, and the users

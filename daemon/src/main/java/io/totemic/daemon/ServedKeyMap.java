@@ -37,7 +37,7 @@ record ServedKeyMap(ActorSystem<?> system) implements KeyMap {
             case NOT_EXIST -> Outcome.NO_SUCH_KEY;
             case READ_ONLY, NOT_SUPPORTED -> Outcome.READ_ONLY;
             case NO_ROOM -> Outcome.NO_ROOM;
-case KEY_RULE -> Outcome.WRONG_KEY;
+            case KEY_RULE -> Outcome.WRONG_KEY;
             case VALUE_RULE -> Outcome.WRONG_VALUE;
         };
     }

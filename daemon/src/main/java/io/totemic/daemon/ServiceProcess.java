@@ -4,10 +4,10 @@
  */
 package io.totemic.daemon;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.RunDirectory;
 import io.totemic.ipc.linux.NotificationSocket;
 import io.totemic.ipc.linux.ThisProcess;
+import io.totemic.log.NodeLoggers;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The node as a service of its host: what a service manager expects of it. Nothing here keeps a node from starting. */
 final class ServiceProcess {

@@ -22,7 +22,6 @@ import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 import org.apache.pekko.management.javadsl.PekkoManagement;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All routes of one server: those of Totemic first, then those that other libraries have registered with Pekko

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.BackupWriter;
 import io.totemic.replicated.Backups;
 import java.io.IOException;
@@ -20,12 +21,11 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The response that carries a backup. Its pieces are encoded as fast as the client takes them. */
 final class BackupDownload {
 
-    private static final Logger LOG = LoggerFactory.getLogger("totemic.REPLICA");
+    private static final Logger LOG = NodeLoggers.get("totemic.REPLICA");
 
     /** The states are kept until the client has them, so one that takes nothing for this long is cut off. */
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -4,11 +4,11 @@
  */
 package io.totemic.management;
 
-import io.totemic.log.NodeLoggers;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -18,7 +18,6 @@ import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** {@code PUT} and {@code DELETE /cluster/cmap/KEY}: change the configuration map of this node. */
 final class CmapWriteRoutes extends AllDirectives {
@@ -82,8 +81,11 @@ final class CmapWriteRoutes extends AllDirectives {
             case DONE -> HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
             case NO_SUCH_KEY -> JsonAnswers.error(StatusCodes.NOT_FOUND, "there is no key " + key);
             case READ_ONLY -> JsonAnswers.error(StatusCodes.FORBIDDEN, key + " is read-only");
-            case NO_ROOM -> JsonAnswers.error(StatusCodes.INSUFFICIENT_STORAGE, "the budget for clients has no room for " + key + "; delete other keys");
-case WRONG_KEY ->
+            case NO_ROOM ->
+                JsonAnswers.error(
+                        StatusCodes.INSUFFICIENT_STORAGE,
+                        "the budget for clients has no room for " + key + "; delete other keys");
+            case WRONG_KEY ->
                 JsonAnswers.error(
                         StatusCodes.BAD_REQUEST, "key is " + key + ", must be 3 to 255 letters, digits and . _ - / :");
             case WRONG_VALUE ->

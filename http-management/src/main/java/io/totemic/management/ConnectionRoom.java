@@ -27,7 +27,8 @@ final class ConnectionRoom implements AutoCloseable {
     private boolean isAnswering;
     private long lastBytes;
 
-    private ConnectionRoom(final ClientBudget budget, final ClientBudget.Account connection, final boolean isForProbes) {
+    private ConnectionRoom(
+            final ClientBudget budget, final ClientBudget.Account connection, final boolean isForProbes) {
         this.budget = budget;
         this.connection = connection;
         this.isForProbes = isForProbes;

@@ -29,7 +29,7 @@ final class Connections {
 
     private static final Duration PROBE_PATIENCE = Duration.ofSeconds(2);
 
-private Connections() {}
+    private Connections() {}
 
     /** Closes {@code engine} if its peer never ends the handshake or never says goodbye; Pekko would wait for both. */
     static SSLEngine withDeadline(final SSLEngine engine, final ActorSystem<?> system, final Duration patience) {
@@ -61,7 +61,7 @@ private Connections() {}
             final Function<HttpRequest, CompletionStage<HttpResponse>> handler,
             final SendBuffers buffers,
             final Duration patience,
- final ConnectionRoom room) {
+            final ConnectionRoom room) {
         return Flow.fromMaterializer((materializer, attributes) -> {
             final AtomicBoolean isAnswering = new AtomicBoolean();
             return Flow.<HttpRequest>create()
@@ -71,17 +71,19 @@ private Connections() {}
                     .filter(Optional::isPresent)
                     .mapAsync(1, request -> {
                         isAnswering.set(true);
-room.onRequest();
+                        room.onRequest();
                         return handler.apply(request.orElseThrow())
                                 .thenApply(response -> buffers.adaptTo(request.orElseThrow(), response));
                     })
                     .map(response -> {
                         room.onResponse();
-// A stream may last, and is the last response on its connection.
+                        // A stream may last, and is the last response on its connection.
                         final boolean isStream =
                                 response.entity().getContentLengthOption().isEmpty();
                         isAnswering.set(isStream || response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
-                        return isStream || room.isForProbes() ? response.addHeader(Connection.create("close")) : response;
+                        return isStream || room.isForProbes()
+                                ? response.addHeader(Connection.create("close"))
+                                : response;
                     });
         });
     }

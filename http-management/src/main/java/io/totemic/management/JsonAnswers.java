@@ -4,7 +4,6 @@
  */
 package io.totemic.management;
 
-import org.apache.pekko.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.apache.pekko.http.javadsl.model.ContentType;
@@ -14,6 +13,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.http.javadsl.model.StatusCode;
+import org.apache.pekko.util.ByteString;
 
 /** Creates HTTP responses with JSON bodies. */
 final class JsonAnswers {
@@ -29,16 +29,16 @@ final class JsonAnswers {
     /** A response with that status and the view as JSON. */
     static HttpResponse of(final StatusCode status, final Object view) {
         return HttpResponse.create().withStatus(status).withEntity(ContentTypes.APPLICATION_JSON, bytesOf(view));
-}
+    }
 
-/** Not by way of a string, which would take three times the memory. */
-private static ByteString bytesOf(final Object view) {
-try {
-return ByteString.fromArrayUnsafe(MAPPER.writeValueAsBytes(view));
-} catch (final JsonProcessingException notSerializable) {
-throw new IllegalStateException("a view cannot be written as JSON", notSerializable);
-}
-}
+    /** Not by way of a string, which would take three times the memory. */
+    private static ByteString bytesOf(final Object view) {
+        try {
+            return ByteString.fromArrayUnsafe(MAPPER.writeValueAsBytes(view));
+        } catch (final JsonProcessingException notSerializable) {
+            throw new IllegalStateException("a view cannot be written as JSON", notSerializable);
+        }
+    }
 
     /** The view as JSON, in one line. */
     static String text(final Object view) {

@@ -32,8 +32,8 @@ public interface KeyMap {
         WRONG_KEY,
         /** The type is unknown, or the value is not of it. */
         WRONG_VALUE,
-/** The budget for clients has no room for the key. */
-NO_ROOM
+        /** The budget for clients has no room for the key. */
+        NO_ROOM
     }
 
     /** Sets a key on this node; {@code type} is one of {@code corosync-cmapctl}, such as {@code u32}. */

@@ -22,7 +22,6 @@ import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -37,13 +36,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.ConnectionContext;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBinding;
-import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.server.Route;
-import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.io.Inet;
 
 /**
  * The HTTP server of one node. It serves the routes of Totemic first, then those that other libraries have registered
@@ -235,7 +228,7 @@ public final class ManagementServer {
             stopping.complete(Done.getInstance());
         }
         return CompletableFuture.allOf(ports.stream()
-.map(port -> port.close(Duration.ofMillis(DRAIN_MS)).toCompletableFuture())
+                        .map(port -> port.close(Duration.ofMillis(DRAIN_MS)).toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .handle((terminated, neverBound) -> Done.getInstance())
                 .completeOnTimeout(Done.getInstance(), 2 * DRAIN_MS, TimeUnit.MILLISECONDS);

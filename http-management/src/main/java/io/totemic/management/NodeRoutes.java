@@ -36,7 +36,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private final RateHistory rates;
     private final EventStreams streams;
     private final MetricsRoutes metrics;
-private final RequestBudget budget;
+    private final RequestBudget budget;
 
     /** Without {@code /ready} and {@code /alive}. Starts to measure rates. */
     NodeRoutes(
@@ -54,7 +54,7 @@ private final RequestBudget budget;
         streams = new EventStreams(new Pulse(system, this::lastEvent).beats());
         metrics = new MetricsRoutes(question, node, cluster.name());
         budget = new RequestBudget(system, node.journal().host().clients());
-addAll(cluster, guard);
+        addAll(cluster, guard);
         rates.start(system);
     }
 
@@ -74,7 +74,9 @@ addAll(cluster, guard);
         add("/cluster/groups", shared.of(new GroupRoutes(question, node).routes()));
         add("/cluster/links", shared.of(new LinkRoutes(question, node.journal().host()).routes()));
         add("/cluster/rates", shared.of(new RateRoutes(rates).routes()));
-        add("/cluster/live", budget.listener(new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes()));
+        add(
+                "/cluster/live",
+                budget.listener(new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes()));
         add("/cluster/cmap", budget.inTurn(new CmapRoutes(question, cluster.keys()).routes()));
         add(KEY, new CmapWriteRoutes(question, cluster.keys(), guard).routes());
         add("/cluster/keys", new KeyRoutes(question, node.keys()).routes());
@@ -105,7 +107,8 @@ addAll(cluster, guard);
     private void add(final String path, final Route route) {
         final Route lenient = ignoreTrailingSlash(() -> route);
         final Route withoutBody = RequestBodies.skip(lenient);
-        byPath.put(path, budget.counted(extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient)));
+        byPath.put(
+                path, budget.counted(extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient)));
     }
 
     private long lastEvent() {

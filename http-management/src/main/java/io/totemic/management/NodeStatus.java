@@ -42,7 +42,8 @@ final class NodeStatus {
                                 node.journal().host().links().failed(),
                                 snapshot.sickNodes(node.replicas()),
                                 node.replicas().budget(),
-                                node.replicas().stateBudget().states()),
+                                node.replicas().stateBudget().states(),
+                                node.journal().host().clients().usage()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));
     }

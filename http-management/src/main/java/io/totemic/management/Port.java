@@ -4,15 +4,12 @@
  */
 package io.totemic.management;
 
-import java.util.List;
-import java.util.ArrayList;
-import org.apache.pekko.io.Inet;
-import scala.jdk.javaapi.CollectionConverters;
-import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import com.typesafe.config.Config;
 import io.totemic.journal.ClientBudget;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,12 +23,14 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.scaladsl.Http;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
+import org.apache.pekko.io.Inet;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.TLSClosing;
+import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
@@ -59,7 +58,7 @@ final class Port {
     private final Duration patience;
     private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
     private final SendBuffers buffers = new SendBuffers();
-private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-requests");
+    private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-requests");
     private final SharedKillSwitch cutOff = KillSwitches.shared("totemic-connections");
     private final CompletionStage<Tcp.ServerBinding> binding;
     private final CompletionStage<Done> allClosed;
@@ -79,8 +78,8 @@ private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-req
         settings = ServerSettings.apply(config);
         patience = config.getDuration("totemic.management.request-patience");
         final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
-settings.getSocketOptions().forEach(options::add);
-final Optional<Duration> idle = settings.timeouts().idleTimeout() instanceof FiniteDuration finite
+        settings.getSocketOptions().forEach(options::add);
+        final Optional<Duration> idle = settings.timeouts().idleTimeout() instanceof FiniteDuration finite
                 ? Optional.of(Duration.ofNanos(finite.toNanos()))
                 : Optional.empty();
         final Pair<CompletionStage<Tcp.ServerBinding>, CompletionStage<Done>> running = Tcp.get(system)
@@ -115,8 +114,9 @@ final Optional<Duration> idle = settings.timeouts().idleTimeout() instanceof Fin
                 .via(cutOff.flow())
                 .watchTermination(Keep.right())
                 // As in Pekko's binding: a failure reaches the end of the stream before its cancellation does.
-                .addAttributes(Attributes.apply(new Attributes.CancellationStrategy(Attributes.cancellationStrategyAfterDelay(
-                        settings.streamCancellationDelay(), Attributes.cancellationStrategyFailStage()))));
+                .addAttributes(
+                        Attributes.apply(new Attributes.CancellationStrategy(Attributes.cancellationStrategyAfterDelay(
+                                settings.streamCancellationDelay(), Attributes.cancellationStrategyFailStage()))));
         return connection.handleWith(all, system).handle((done, failure) -> {
             room.close();
             return Done.getInstance();
@@ -127,16 +127,24 @@ final Optional<Duration> idle = settings.timeouts().idleTimeout() instanceof Fin
             final Tcp.IncomingConnection connection) {
         // The variant for Java cannot be told that the connection is secure.
         return BidiFlow.fromFlows(
- Flow.<HttpResponse>create().map(org.apache.pekko.http.scaladsl.model.HttpResponse.class::cast),
- Flow.<org.apache.pekko.http.scaladsl.model.HttpRequest>create().map(HttpRequest.class::cast))
- .atop(BidiFlow.fromGraph(Http.apply(system)
-.serverLayer(settings, Option.apply(connection.remoteAddress()), system.classicSystem().log(), tls.isPresent())));
+                        Flow.<HttpResponse>create().map(org.apache.pekko.http.scaladsl.model.HttpResponse.class::cast),
+                        Flow.<org.apache.pekko.http.scaladsl.model.HttpRequest>create()
+                                .map(HttpRequest.class::cast))
+                .atop(BidiFlow.fromGraph(Http.apply(system)
+                        .serverLayer(
+                                settings,
+                                Option.apply(connection.remoteAddress()),
+                                system.classicSystem().log(),
+                                tls.isPresent())));
     }
 
     private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security() {
         return tls.isPresent()
                 ? TLS.create(() -> tls.get().get(), TLSClosing.eagerClose())
-                : BidiFlow.fromFlows(Flow.<SslTlsOutbound>create(), Flow.<SessionBytes>create().map(SslTlsInbound.class::cast)).atop(TLSPlacebo.getInstance());
+                : BidiFlow.fromFlows(
+                                Flow.<SslTlsOutbound>create(),
+                                Flow.<SessionBytes>create().map(SslTlsInbound.class::cast))
+                        .atop(TLSPlacebo.getInstance());
     }
 
     /** Stops listening, and gives running requests this long to finish. */
@@ -144,7 +152,10 @@ final Optional<Duration> idle = settings.timeouts().idleTimeout() instanceof Fin
         return binding.thenCompose(Tcp.ServerBinding::unbind)
                 .thenCompose(unbound -> {
                     noMoreRequests.shutdown();
-                    return allClosed.toCompletableFuture().copy().completeOnTimeout(Done.getInstance(), drain.toMillis(), TimeUnit.MILLISECONDS);
+                    return allClosed
+                            .toCompletableFuture()
+                            .copy()
+                            .completeOnTimeout(Done.getInstance(), drain.toMillis(), TimeUnit.MILLISECONDS);
                 })
                 .whenComplete((done, failure) -> cutOff.abort(new IllegalStateException("the server has stopped")));
     }

@@ -79,7 +79,8 @@ final class RequestBudget extends AllDirectives {
     }
 
     private HttpResponse counted(final HttpResponse response) {
-        if (!(response.entity() instanceof HttpEntity.Strict strict) || strict.getData().size() <= PREPAID_BYTES) {
+        if (!(response.entity() instanceof HttpEntity.Strict strict)
+                || strict.getData().size() <= PREPAID_BYTES) {
             return response;
         }
         final ByteString bytes = strict.getData();
@@ -88,9 +89,11 @@ final class RequestBudget extends AllDirectives {
             return refusal("a response of " + bytes.size() + " bytes");
         }
         // In copied slices, so that the end of the stream says that the client has taken nearly everything.
-        final Source<ByteString, NotUsed> slices = Source.fromIterator(() -> IntStream.iterate(0, at -> at < bytes.size(), at -> at + SLICE_BYTES)
-                        .mapToObj(at -> ByteString.fromArrayUnsafe(bytes.slice(at, at + SLICE_BYTES).toArray()))
-                        .iterator())
+        final Source<ByteString, NotUsed> slices = Source.fromIterator(
+                        () -> IntStream.iterate(0, at -> at < bytes.size(), at -> at + SLICE_BYTES)
+                                .mapToObj(at -> ByteString.fromArrayUnsafe(
+                                        bytes.slice(at, at + SLICE_BYTES).toArray()))
+                                .iterator())
                 .backpressureTimeout(READS_WITHIN);
         return response.withEntity(
                 HttpEntities.create(strict.getContentType(), bytes.size(), slices.via(whenSent(account::close))));
@@ -155,7 +158,8 @@ final class RequestBudget extends AllDirectives {
             final CompletionStage<?> before = nextTurn(over);
             return onSuccess(before, any -> {
                 over.completeOnTimeout(true, TURN_S, TimeUnit.SECONDS);
-                return mapRouteResultFuture(result -> result.whenComplete((answer, failure) -> over.complete(true)), () -> route);
+                return mapRouteResultFuture(
+                        result -> result.whenComplete((answer, failure) -> over.complete(true)), () -> route);
             });
         });
     }

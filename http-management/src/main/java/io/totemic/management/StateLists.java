@@ -6,14 +6,16 @@ package io.totemic.management;
 
 import io.totemic.Replicas;
 import io.totemic.Replicas.Inspection;
+import io.totemic.budget.StateUse;
 import io.totemic.inspection.Content;
 import io.totemic.management.Paging.PageView;
+import io.totemic.management.status.StateKind;
 import io.totemic.protocol.NodeId;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The replicas, locks, leaders and entries that one node has at one moment. Needs no quorum. */
@@ -24,26 +26,6 @@ final class StateLists {
     /** Sorts before all that can follow in the name of a group. */
     private static final String SEPARATOR = "\0";
 
-    /** What a group is for. The first prefix that fits counts. */
-    private enum Kind {
-        MAP("totemic.map/"),
-        ELECTION("totemic.locks/totemic.leader/"),
-        LOCKS("totemic.locks/"),
-        SINGLETON("totemic.lock/singleton/"),
-        LOCK("totemic.lock/"),
-        MACHINE("");
-
-        private final String prefix;
-
-        Kind(final String prefix) {
-            this.prefix = prefix;
-        }
-
-        String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
     record ReplicaView(
             String group,
             String kind,
@@ -52,7 +34,10 @@ final class StateLists {
             Integer size,
             Long bytes,
             boolean isServing,
-            String reason) {}
+            String reason,
+            Long usedBytes,
+            Long limitBytes,
+            long refusals) {}
 
     record LockView(
             String table,
@@ -61,9 +46,18 @@ final class StateLists {
             List<Long> holders,
             List<Long> waiters,
             String token,
-            boolean isCurrent) {}
+            boolean isCurrent,
+            Long sinceMs) {}
 
-    record LeaderView(String name, String kind, Long leader, List<Long> candidates, String token, boolean isCurrent) {}
+    record LeaderView(
+            String name,
+            String kind,
+            Long leader,
+            List<Long> candidates,
+            String token,
+            boolean isCurrent,
+            Long sinceMs,
+            String reason) {}
 
     record EntryView(
             String key,
@@ -87,18 +81,41 @@ final class StateLists {
                     idsOf(lock.holders()),
                     idsOf(lock.waiters()),
                     lock.token(),
-                    isServing(table));
+                    isServing(table),
+                    lock.sinceMs().orElse(null));
         }
     }
 
     private final List<Inspection> all;
+    private final Map<String, StateUse> uses;
 
     StateLists(final Replicas replicas) {
         all = replicas.inspect();
+        uses = replicas.stateBudget().states().stream()
+                .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }
 
     PageView<ReplicaView> replicas(final Paging paging) {
-        return paging.page(from -> from(from, Kind.values()), StateLists::groupOf, StateLists::replicaView);
+        return paging.page(from -> from(from, StateKind.values()), StateLists::groupOf, this::replicaView);
+    }
+
+    /** The replicas that {@link #leaders} does not list. */
+    PageView<ReplicaView> withoutLeaders(final Paging paging) {
+        return paging.page(
+                from -> from(from, StateKind.MAP, StateKind.LOCKS, StateKind.LOCK, StateKind.MACHINE),
+                StateLists::groupOf,
+                this::replicaView);
+    }
+
+    /** The group of this name; else those of the states that their users call so. */
+    List<String> groupsCalled(final String name) {
+        return find(name).isPresent()
+                ? List.of(name)
+                : all.stream()
+                        .filter(replica -> nameOf(replica).equals(name))
+                        .map(StateLists::groupOf)
+                        .distinct()
+                        .toList();
     }
 
     PageView<LockView> locks(final Paging paging) {
@@ -107,12 +124,14 @@ final class StateLists {
 
     PageView<LeaderView> leaders(final Paging paging) {
         return paging.page(
-                from -> from(from, Kind.ELECTION, Kind.SINGLETON), StateLists::groupOf, StateLists::leaderView);
+                from -> from(from, StateKind.ELECTION, StateKind.SINGLETON),
+                StateLists::groupOf,
+                StateLists::leaderView);
     }
 
     /** Empty if no such map is open. Calls the codecs of the application. */
     Optional<PageView<EntryView>> entries(final String name, final Paging paging) {
-        return find(Kind.MAP.prefix + name)
+        return find(StateKind.MAP.groupOf(name))
                 .or(() -> find(name))
                 .flatMap(map -> map.content() instanceof Content.Entries entries
                         ? Optional.of(
@@ -124,7 +143,7 @@ final class StateLists {
         return all.stream().filter(replica -> groupOf(replica).equals(group)).findFirst();
     }
 
-    private Stream<Inspection> from(final String group, final Kind... kinds) {
+    private Stream<Inspection> from(final String group, final StateKind... kinds) {
         return all.stream()
                 .filter(replica ->
                         groupOf(replica).compareTo(group) >= 0 && List.of(kinds).contains(kindOf(replica)));
@@ -132,7 +151,7 @@ final class StateLists {
 
     private Stream<TableLock> locksFrom(final String position) {
         final String[] start = position.split(SEPARATOR, 2);
-        return from(start[0], Kind.LOCKS, Kind.LOCK).flatMap(table -> locksOf(
+        return from(start[0], StateKind.LOCKS, StateKind.LOCK).flatMap(table -> locksOf(
                         table, start.length > 1 && groupOf(table).equals(start[0]) ? start[1] : "")
                 .map(lock -> new TableLock(table, lock)));
     }
@@ -143,7 +162,8 @@ final class StateLists {
                 : Stream.empty();
     }
 
-    private static ReplicaView replicaView(final Inspection replica) {
+    private ReplicaView replicaView(final Inspection replica) {
+        final Optional<StateUse> use = Optional.ofNullable(uses.get(groupOf(replica)));
         Integer size = null;
         Long bytes = null;
         if (replica.content() instanceof Content.Entries entries) {
@@ -160,7 +180,12 @@ final class StateLists {
                 size,
                 bytes,
                 isServing(replica),
-                replica.status().reason());
+                replica.status().reason(),
+                use.map(known -> known.footprint().bytes()).orElse(null),
+                use.map(known -> known.footprint().limitBytes())
+                        .filter(limit -> limit > 0)
+                        .orElse(null),
+                use.map(StateUse::refusals).orElse(0L));
     }
 
     private static LeaderView leaderView(final Inspection election) {
@@ -172,7 +197,9 @@ final class StateLists {
                 held.map(lock -> lock.holders().get(0).unsigned()).orElse(null),
                 held.map(lock -> idsOf(lock.waiters())).orElse(List.of()),
                 held.map(Content.QueuedLock::token).orElse(null),
-                isServing(election));
+                isServing(election),
+                held.flatMap(Content.QueuedLock::sinceMs).orElse(null),
+                election.status().reason());
     }
 
     private static EntryView entryView(final Inspection map, final Content.MapEntry entry) {
@@ -212,15 +239,12 @@ final class StateLists {
         return replica.status().group();
     }
 
-    private static Kind kindOf(final Inspection replica) {
-        return Arrays.stream(Kind.values())
-                .filter(kind -> groupOf(replica).startsWith(kind.prefix))
-                .findFirst()
-                .orElseThrow();
+    private static StateKind kindOf(final Inspection replica) {
+        return StateKind.of(groupOf(replica));
     }
 
     private static String nameOf(final Inspection replica) {
-        return groupOf(replica).substring(kindOf(replica).prefix.length());
+        return kindOf(replica).nameOf(groupOf(replica));
     }
 
     private static List<Long> idsOf(final List<NodeId> nodes) {

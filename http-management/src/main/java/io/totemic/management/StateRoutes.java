@@ -4,12 +4,13 @@
  */
 package io.totemic.management;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.Replicas;
+import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.BackupWriter;
 import io.totemic.replicated.Backups;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,7 +24,6 @@ import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The routes by which operators see, back up and recover replicated state. */
 final class StateRoutes extends AllDirectives {
@@ -49,7 +49,11 @@ final class StateRoutes extends AllDirectives {
     }
 
     Route replicas() {
-        return list("replicas", StateLists::replicas);
+        return parameterOptional(
+                "leaders",
+                leaders -> list(
+                        "replicas",
+                        leaders.equals(Optional.of("false")) ? StateLists::withoutLeaders : StateLists::replicas));
     }
 
     Route locks() {
@@ -140,12 +144,17 @@ final class StateRoutes extends AllDirectives {
         }
     }
 
-    private Route recover(final String group, final String sender) {
-        if (new StateLists(replicas).find(group).isEmpty()) {
-            return complete(JsonAnswers.error(
-                    StatusCodes.NOT_FOUND,
-                    "this node has no replica of group " + group + "; that of a map is totemic.map/NAME"));
+    private Route recover(final String name, final String sender) {
+        final List<String> groups = new StateLists(replicas).groupsCalled(name);
+        if (groups.isEmpty()) {
+            return complete(JsonAnswers.error(StatusCodes.NOT_FOUND, "this node has no replica of " + name));
         }
+        if (groups.size() > 1) {
+            return complete(JsonAnswers.error(
+                    StatusCodes.CONFLICT,
+                    "several states are called " + name + "; name one of " + String.join(", ", groups)));
+        }
+        final String group = groups.get(0);
         LOG.warn("{}: forced recovery was requested over HTTP by {}", group, sender);
         return completeWithFuture(question.ask(
                 () -> replicas.forceRecovery(group),

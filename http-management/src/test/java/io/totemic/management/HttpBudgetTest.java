@@ -5,28 +5,29 @@
 package io.totemic.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.TestInstance;
+
 import io.totemic.journal.ClientBudget;
 import io.totemic.management.access.AccessSettings;
 import java.io.IOException;
-import java.net.Socket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.http.javadsl.server.Directives;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 
 /** A server with a budget of 8 MiB, of which HTTP may have half, and clients that want more. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -35,7 +36,8 @@ final class HttpBudgetTest {
 
     private static final int MIB = 1 << 20;
 
-    private final PlayedServer server = new PlayedServer("");
+    private final PlayedServer server =
+            new PlayedServer("totemic.management.server.socket-options.so-send-buffer-size = 16384");
     private final List<Socket> sockets = new ArrayList<>();
     private ClientBudget budget;
 
@@ -65,7 +67,11 @@ final class HttpBudgetTest {
 
     @Test
     void shouldRefuseLongResponsesWhileOthersAreNotRead() throws Exception {
-        assertThat(List.of(status("/cluster/cmap"), status("/cluster/cmap"), status("/cluster/cmap"), status("/cluster/cmap")))
+        assertThat(List.of(
+                        status("/cluster/cmap"),
+                        status("/cluster/cmap"),
+                        status("/cluster/cmap"),
+                        status("/cluster/cmap")))
                 .containsExactly(200, 200, 200, 503);
         assertThat(status("/alive")).isEqualTo(200);
     }
@@ -105,18 +111,26 @@ final class HttpBudgetTest {
     @Test
     void shouldAllowFewDownloadsAtOnce() throws Exception {
         final var handler = new RequestBudget(server.system, budget)
-                .download(Directives.get(() -> Directives.complete(
-                        HttpEntities.createChunked(ContentTypes.APPLICATION_OCTET_STREAM, Source.single(ByteString.fromString("x"))))))
+                .download(Directives.get(() -> Directives.complete(HttpEntities.createChunked(
+                        ContentTypes.APPLICATION_OCTET_STREAM, Source.single(ByteString.fromString("x"))))))
                 .handler(server.system);
         final List<HttpResponse> responses = new ArrayList<>();
         for (int i = 0; i <= RequestBudget.DOWNLOADS_MAX; i++) {
-            responses.add(handler.apply(HttpRequest.GET("/")).toCompletableFuture().join());
+            responses.add(
+                    handler.apply(HttpRequest.GET("/")).toCompletableFuture().join());
         }
 
-        assertThat(responses).extracting(response -> response.status().intValue()).containsExactly(200, 200, 503);
+        assertThat(responses)
+                .extracting(response -> response.status().intValue())
+                .containsExactly(200, 200, 503);
         responses.forEach(response -> response.discardEntityBytes(server.system));
         shouldGetEverythingBack();
-        assertThat(handler.apply(HttpRequest.POST("/")).toCompletableFuture().join().status().intValue()).isEqualTo(405);
+        assertThat(handler.apply(HttpRequest.POST("/"))
+                        .toCompletableFuture()
+                        .join()
+                        .status()
+                        .intValue())
+                .isEqualTo(405);
     }
 
     /** Reads no more of the response, and leaves the connection open. */
@@ -124,7 +138,8 @@ final class HttpBudgetTest {
         final Socket socket = open();
         final String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: text/event-stream, */*\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-        return Integer.parseInt(new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII).substring(9));
+        return Integer.parseInt(
+                new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII).substring(9));
     }
 
     private Socket open() throws IOException {

@@ -45,8 +45,8 @@ final class DeferringLogger extends LegacyAbstractLogger {
     }
 
     private void write(final Level level, final String text, final Throwable failure) {
-final Throwable cause = ShownFailure.of(failure);
-switch (level) {
+        final Throwable cause = ShownFailure.of(failure);
+        switch (level) {
             case TRACE -> target.trace(text, cause);
             case DEBUG -> target.debug(text, cause);
             case INFO -> target.info(text, cause);

@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The loggers of all code, which keep names from users {@linkplain io.totemic.protocol.Shown#text text}.
  *
- * <p>An application's appenders may wait for a disk, so the lines of the ring loop, and of the threads between a replica
- * and the ring, pass through a {@link LogQueue}. Other threads log directly.
+ * <p>An application's appenders may wait for a disk, so the lines of the ring loop, and of the threads between a
+ * replica and the ring, pass through a {@link LogQueue}. Other threads log directly.
  */
 public final class NodeLoggers {
     private static final ThreadLocal<Boolean> IS_URGENT = ThreadLocal.withInitial(() -> false);

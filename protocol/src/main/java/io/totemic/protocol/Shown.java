@@ -37,9 +37,18 @@ public final class Shown {
         return "$'" + replaced(text.replace("\\", "\\\\").replace("'", "\\'"), Shown::octalBytes) + "'";
     }
 
-    /** As a string of Java or JSON, with its quotes. */
+    /** As a string of Java, with its quotes. The compiler would end the line at the numeric escape of a line break. */
     public static String literal(final String text) {
-        return '"' + json(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+        return '"' + json(withEscapedQuotes(text).replace("\n", "\\n").replace("\r", "\\r")) + '"';
+    }
+
+    /** As a string of JSON, with its quotes. */
+    public static String jsonString(final String text) {
+        return '"' + json(withEscapedQuotes(text)) + '"';
+    }
+
+    private static String withEscapedQuotes(final String text) {
+        return text.replace("\\", "\\\\").replace("\"", "\\\"");
     }
 
     /** One line of JSON with the same meaning. Writers of JSON leave some control characters as they are. */
@@ -69,7 +78,8 @@ public final class Shown {
 
     private static boolean isPrintable(final int character) {
         return switch (Character.getType(character)) {
-            case Character.CONTROL, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR, Character.SURROGATE -> false;
+            case Character.CONTROL, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR, Character.SURROGATE ->
+                false;
             // Some of these reverse the rest of a line. Persian and emoji need the joiners.
             case Character.FORMAT -> character == ZERO_WIDTH_NON_JOINER || character == ZERO_WIDTH_JOINER;
             default -> true;
@@ -77,10 +87,6 @@ public final class Shown {
     }
 
     private static String escape(final int character) {
-        if (character == '\n' || character == '\r') {
-            // The compiler of Java would end the line at the numeric escapes of these.
-            return character == '\n' ? "\\n" : "\\r";
-        }
         final StringBuilder escaped = new StringBuilder();
         for (final char unit : Character.toChars(character)) {
             escaped.append(String.format("\\u%04x", (int) unit));

@@ -5,18 +5,27 @@
 package io.totemic.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 final class ShownTest {
 
     private static final List<String> NAMES = List.of(
-            "plain-1.0/x", "", "two words", "it's", "$(touch x); `y` *", "a\\nb\"", "line\nbreak\u001b[2J7'\\", "\u009b\u202e", "ü😀");
+            "plain-1.0/x",
+            "",
+            "two words",
+            "it's",
+            "$(touch x); `y` *",
+            "a\\nb\"",
+            "line\nbreak\u001b[2J7'\\",
+            "\u009b\u202e",
+            "ü😀");
 
     @Test
     void shouldReplaceWhatControlsATerminalAndKeepLanguages() {
@@ -34,12 +43,13 @@ final class ShownTest {
         }
 
         assertThat(Shown.isText(command)).isTrue();
-        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEqualTo(String.join("|", NAMES) + "|");
+        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .isEqualTo(String.join("|", NAMES) + "|");
         assertThat(Shown.word("/var/lib/totemic")).isEqualTo("/var/lib/totemic");
     }
 
     @Test
-    void shouldWriteLiteralsOfJavaAndJson() {
+    void shouldWriteLiteralsOfJava() {
         assertThat(Shown.literal("a\"\\\n\u009b")).isEqualTo("\"a\\\"\\\\\\n\\" + "u009b\"");
     }
 }

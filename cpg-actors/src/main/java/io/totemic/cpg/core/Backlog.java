@@ -81,9 +81,9 @@ final class Backlog {
 
     /** The backlog has become shorter. */
     void onShrunk(final Collection<LocalMember> locals, final Effects<CpgEffect> out) {
- if (isOutOfRoom) {
- return;
- }
+        if (isOutOfRoom) {
+            return;
+        }
         if (isRingThrottled && bytes <= settings.backlogOfRingBytes() / 2) {
             isRingThrottled = false;
             out.add(throttle(locals));
@@ -97,7 +97,7 @@ final class Backlog {
                 slowest = local;
                 break;
             }
-if (slowest == null || local.subscription.backlogBytes() > slowest.subscription.backlogBytes()) {
+            if (slowest == null || local.subscription.backlogBytes() > slowest.subscription.backlogBytes()) {
                 slowest = local;
             }
         }
@@ -126,10 +126,10 @@ if (slowest == null || local.subscription.backlogBytes() > slowest.subscription.
     }
 
     boolean isOutOfRoom() {
-return isOutOfRoom;
-}
+        return isOutOfRoom;
+    }
 
-long bytes() {
+    long bytes() {
         return bytes;
     }
 

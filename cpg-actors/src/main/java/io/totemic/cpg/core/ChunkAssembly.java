@@ -4,9 +4,9 @@
  */
 package io.totemic.cpg.core;
 
-import java.nio.ByteBuffer;
-import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Payload;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,7 +89,9 @@ final class ChunkAssembly {
         }
         return new Added(
                 Payload.part(
-                        ByteBuffer.wrap(chunk.content(), chunk.dataOffset(), chunk.dataBytes()), offset, chain.totalBytes),
+                        ByteBuffer.wrap(chunk.content(), chunk.dataOffset(), chunk.dataBytes()),
+                        offset,
+                        chain.totalBytes),
                 chunk.isLastChunk() ? chain.bytes : null);
     }
 

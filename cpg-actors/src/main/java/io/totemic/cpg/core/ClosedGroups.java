@@ -55,8 +55,8 @@ public final class ClosedGroups {
     private final Outbox outbox;
     private final ChunkAssembly assembly = new ChunkAssembly();
     private final Backlog backlog;
-private final Pauses pauses = new Pauses();
-private final LargeTurns turns = new LargeTurns();
+    private final Pauses pauses = new Pauses();
+    private final LargeTurns turns = new LargeTurns();
 
     private GroupConfiguration configuration;
     private TransitionalConfiguration early;
@@ -123,7 +123,7 @@ private final LargeTurns turns = new LargeTurns();
         }
         outbox.abandonParts(local, out);
         if (local.large == null) {
-beginLeave(local, ChangeReason.LEAVE, out);
+            beginLeave(local, ChangeReason.LEAVE, out);
         } else {
             local.isLeaveWaiting = true;
         }
@@ -139,8 +139,8 @@ beginLeave(local, ChangeReason.LEAVE, out);
         if (local == null) {
             return;
         }
-        backlog.onDropped(local.subscription.close());
         onLag(member, Lag.NONE, out);
+        backlog.onDropped(local.subscription.close());
         if (!local.isLeaving) {
             beginLeave(local, ChangeReason.PROCDOWN, out);
         }
@@ -219,9 +219,9 @@ beginLeave(local, ChangeReason.LEAVE, out);
 
     /**
      * The member sends a part of a message above 1 MiB, which is passed on without the rest. The ticket is answered
-     * {@code Accepted} when the next part may follow, or when the last has been delivered. After {@code TryAgain} nobody
-     * receives the message: a member has joined, or the sender has sent something else instead of the next part. A
-     * sender must await the answer to its last part.
+     * {@code Accepted} when the next part may follow, or when the last has been delivered. After {@code TryAgain}
+     * nobody receives the message: a member has joined, or the sender has sent something else instead of the next part.
+     * A sender must await the answer to its last part.
      */
     public void onPart(final GroupMember member, final Payload part, final long ticket, final Effects<CpgEffect> out) {
         final LocalMember local = locals.find(member);
@@ -490,7 +490,7 @@ beginLeave(local, ChangeReason.LEAVE, out);
         }
         if (local.large == null) {
             if (added != null && added.whole() != null) {
-// The sender died when the whole message was already on its way.
+                // The sender died when the whole message was already on its way.
                 answerOwn(message, local, out);
             }
             return;
@@ -530,7 +530,8 @@ beginLeave(local, ChangeReason.LEAVE, out);
         }
     }
 
-    private void takeTurns(final Routes.Route route, final CpgMessage chunk, final long nowNs, final Effects<CpgEffect> out) {
+    private void takeTurns(
+            final Routes.Route route, final CpgMessage chunk, final long nowNs, final Effects<CpgEffect> out) {
         if (!route.sender().isProcess()) {
             return;
         }

@@ -34,7 +34,12 @@ final class LargeMessage {
     private int deliveredBytes;
 
     /** A message of {@code totalBytes}, of which {@code payload} is the whole or the first part. */
-    LargeMessage(final byte[] payload, final int totalBytes, final SendOptions options, final int chain, final int chunkBytes) {
+    LargeMessage(
+            final byte[] payload,
+            final int totalBytes,
+            final SendOptions options,
+            final int chain,
+            final int chunkBytes) {
         this.payload = payload;
         this.totalBytes = totalBytes;
         this.options = options;
@@ -86,7 +91,7 @@ final class LargeMessage {
     byte[] next(final int number) {
         final int bytes = nextBytes();
         final int from = submittedBytes - payloadOffset;
-final byte[] data = Arrays.copyOfRange(payload, from, from + bytes);
+        final byte[] data = Arrays.copyOfRange(payload, from, from + bytes);
         final boolean isFirst = submittedBytes == 0;
         submittedBytes += bytes;
         if (isFirst) {

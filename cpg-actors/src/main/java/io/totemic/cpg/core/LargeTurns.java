@@ -64,12 +64,12 @@ final class LargeTurns {
 
     /** Moves senders that do not use their turn to the end of their line. Returns whether there was one. */
     boolean onTime(final long nowNs, final Pauses pauses) {
-boolean isChanged = false;
-for (final Map.Entry<String, Line> ofGroup : lines.entrySet()) {
-final Line line = ofGroup.getValue();
-if (pauses.isPaused(ofGroup.getKey())) {
-line.lastHeardNs = nowNs;
-} else if (line.senders.size() > 1 && nowNs - line.lastHeardNs >= SILENCE_NS) {
+        boolean isChanged = false;
+        for (final Map.Entry<String, Line> ofGroup : lines.entrySet()) {
+            final Line line = ofGroup.getValue();
+            if (pauses.isPaused(ofGroup.getKey())) {
+                line.lastHeardNs = nowNs;
+            } else if (line.senders.size() > 1 && nowNs - line.lastHeardNs >= SILENCE_NS) {
                 final GroupMember silent = line.first();
                 line.senders.remove(silent);
                 line.senders.add(silent);

@@ -4,13 +4,13 @@
  */
 package io.totemic.cpg.core;
 
-import io.totemic.protocol.group.Payload;
-import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
+import io.totemic.protocol.group.SendResult;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceId;
 import java.util.Collection;
@@ -30,10 +30,15 @@ final class Outbox {
     private final LargeTurns turns;
     private long creditBytes;
 
-    Outbox(final CpgSettings settings, final Backlog backlog, final LocalMembers locals, final Pauses pauses, final LargeTurns turns) {
-this.pauses = pauses;
-this.turns = turns;
-this.settings = settings;
+    Outbox(
+            final CpgSettings settings,
+            final Backlog backlog,
+            final LocalMembers locals,
+            final Pauses pauses,
+            final LargeTurns turns) {
+        this.pauses = pauses;
+        this.turns = turns;
+        this.settings = settings;
         this.backlog = backlog;
         this.locals = locals;
         creditBytes = settings.creditBytes();
@@ -43,8 +48,8 @@ this.settings = settings;
         final boolean hasCapacity =
                 payloadBytes > CpgMessage.PIECE_MAX_BYTES || creditBytes >= payloadBytes + CpgMessage.HEADER_BYTES;
         if (pauses.holds(local)) {
- return false;
- }
+            return false;
+        }
         return local.large == null && hasCapacity && !backlog.isRefused(local);
     }
 
@@ -76,7 +81,8 @@ this.settings = settings;
             if (local.large != null) {
                 return false;
             }
-            local.large = new LargeMessage(part.bytes(), part.wholeLength(), SendOptions.AGREED, local.chains++, CHUNK_BYTES);
+            local.large =
+                    new LargeMessage(part.bytes(), part.wholeLength(), SendOptions.AGREED, local.chains++, CHUNK_BYTES);
         } else if (local.large == null || !local.large.add(part)) {
             return false;
         }
@@ -140,8 +146,11 @@ this.settings = settings;
 
     /** Whether there is capacity for messages of the member, and not only for a small one. */
     boolean isOpen(final LocalMember local) {
-        return creditBytes >= settings.creditBytes() / 4 && local.large == null && !backlog.isRefused(local) && !pauses.holds(local);
-}
+        return creditBytes >= settings.creditBytes() / 4
+                && local.large == null
+                && !backlog.isRefused(local)
+                && !pauses.holds(local);
+    }
 
     /** Notifies those whose messages were refused that there is capacity again. */
     void notifyFlowControl(final Effects<CpgEffect> out) {

@@ -32,10 +32,10 @@ final class Pauses {
     }
 
     /** On a new ring, each node says again who is behind. Returns whether a group was paused. */
- boolean clear() {
- final boolean wasPaused = !behind.isEmpty();
- behind.clear();
- return wasPaused;
+    boolean clear() {
+        final boolean wasPaused = !behind.isEmpty();
+        behind.clear();
+        return wasPaused;
     }
 
     /**
@@ -44,9 +44,9 @@ final class Pauses {
      */
     boolean holds(final LocalMember sender) {
         return !behind.isEmpty() && sender.lag == Lag.NONE && isPaused(sender.group);
-}
+    }
 
-boolean isPaused(final String group) {
-return behind.containsKey(group);
-}
+    boolean isPaused(final String group) {
+        return behind.containsKey(group);
+    }
 }

@@ -5,8 +5,6 @@
 package io.totemic.cpg.core;
 
 import io.totemic.protocol.Capabilities;
-import java.nio.ByteBuffer;
-import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -16,11 +14,13 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,7 +47,7 @@ final class GroupsDriver implements CpgEffect.Handler {
     final List<Long> completedWaits = new ArrayList<>();
     final List<String> other = new ArrayList<>();
     Capabilities capabilities = Capabilities.NONE;
-long nowNs;
+    long nowNs;
     private final Effects<CpgEffect> out = new Effects<>();
     private int seq;
     private long ticket;
@@ -86,7 +86,8 @@ long nowNs;
 
     /** Sends a part of a large message; returns its ticket. */
     long sendPart(final GroupMember member, final byte[] whole, final int offset, final int length) {
-        groups.onPart(member, Payload.part(ByteBuffer.wrap(whole, offset, length), offset, whole.length), ++ticket, out);
+        groups.onPart(
+                member, Payload.part(ByteBuffer.wrap(whole, offset, length), offset, whole.length), ++ticket, out);
         apply();
         return ticket;
     }
@@ -171,7 +172,7 @@ long nowNs;
         groups.onSynchronised(
                 new ServiceEvent.Synchronised(
                         new RegularConfiguration(ringId, BOTH, BOTH, capabilities),
-transitionalSet,
+                        transitionalSet,
                         lists,
                         new QuorumVerdict(verdict, 2, 2, 2)),
                 nowNs,

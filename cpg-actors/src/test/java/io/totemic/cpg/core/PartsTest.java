@@ -4,23 +4,20 @@
  */
 package io.totemic.cpg.core;
 
+import static io.totemic.cpg.core.GroupsDriver.OTHER;
+import static io.totemic.cpg.core.GroupsDriver.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.totemic.protocol.Capabilities;
+
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
-import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
-import io.totemic.protocol.group.ChangeReason;
-import static io.totemic.cpg.core.GroupsDriver.OTHER;
-import static io.totemic.cpg.core.GroupsDriver.SELF;
-import static io.totemic.cpg.core.GroupsDriver.BOTH;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 
 /** Large messages that the node receives or passes on in parts. */
 final class PartsTest {
@@ -43,7 +40,9 @@ final class PartsTest {
 
         final List<MemberEvent.Delivered> parts = delivered(true);
         final byte[] joined = new byte[message.length];
-        parts.stream().map(MemberEvent.Delivered::content).forEach(part -> part.copyTo(0, joined, part.offset(), part.length()));
+        parts.stream()
+                .map(MemberEvent.Delivered::content)
+                .forEach(part -> part.copyTo(0, joined, part.offset(), part.length()));
         assertThat(joined).isEqualTo(message);
         assertThat(delivered(false)).singleElement().satisfies(whole -> {
             assertThat(whole.payload()).isEqualTo(message);
@@ -60,7 +59,10 @@ final class PartsTest {
         driver.deliverAll();
 
         assertThat(driver.answerOf(last)).isEqualTo(SendResult.Accepted.INSTANCE);
-        assertThat(delivered(false)).singleElement().extracting(MemberEvent.Delivered::payload).isEqualTo(message);
+        assertThat(delivered(false))
+                .singleElement()
+                .extracting(MemberEvent.Delivered::payload)
+                .isEqualTo(message);
     }
 
     @Test
@@ -80,7 +82,8 @@ final class PartsTest {
         driver.deliverOne();
         driver.synchronise(new RingId(SELF, 8), NodeSet.of(SELF), QuorumVerdict.State.QUORATE);
 
-        assertThat(driver.answerOf(driver.sendPart(program, message, PART, PART))).isEqualTo(SendResult.TryAgain.INSTANCE);
+        assertThat(driver.answerOf(driver.sendPart(program, message, PART, PART)))
+                .isEqualTo(SendResult.TryAgain.INSTANCE);
         sendAllParts();
         driver.deliverAll();
 
@@ -90,7 +93,9 @@ final class PartsTest {
     @Test
     void shouldLetASenderGoOnThatHasGivenItsMessageUp() {
         driver.sendPart(program, message, 0, PART);
-        assertThat(driver.answerOf(driver.send(program, SendOptions.AGREED, new byte[1])).isAccepted()).isTrue();
+        assertThat(driver.answerOf(driver.send(program, SendOptions.AGREED, new byte[1]))
+                        .isAccepted())
+                .isTrue();
 
         driver.sendPart(program, message, 0, PART);
         driver.leave(program);
@@ -115,7 +120,9 @@ final class PartsTest {
     @Test
     void shouldLetProgramsTakeTurnsBesideAMemberThatNeedsWholeMessages() {
         driver.joinOther(7, "g");
-        final int earlier = driver.joinOther(GroupMember.ofProcess(OTHER, 815, 0).number(), "g").number();
+        final int earlier = driver.joinOther(
+                        GroupMember.ofProcess(OTHER, 815, 0).number(), "g")
+                .number();
         driver.deliver(OTHER, CpgMessage.firstChunk(earlier, 0, 2 * PART, new byte[PART]));
         driver.send(program, SendOptions.AGREED, message);
         driver.deliverAll();
@@ -130,7 +137,9 @@ final class PartsTest {
     @Test
     void shouldTakeTheTurnFromASenderThatStops() {
         driver.joinOther(7, "g");
-        final int earlier = driver.joinOther(GroupMember.ofProcess(OTHER, 815, 0).number(), "g").number();
+        final int earlier = driver.joinOther(
+                        GroupMember.ofProcess(OTHER, 815, 0).number(), "g")
+                .number();
         driver.deliver(OTHER, CpgMessage.firstChunk(earlier, 0, 2 * PART, new byte[PART]));
         driver.send(program, SendOptions.AGREED, message);
         driver.deliverAll();
@@ -162,7 +171,8 @@ final class PartsTest {
         return driver.events.stream()
                 .filter(MemberEvent.Delivered.class::isInstance)
                 .map(MemberEvent.Delivered.class::cast)
-                .filter(event -> isPart == (event.content().length() < event.content().wholeLength()))
+                .filter(event ->
+                        isPart == (event.content().length() < event.content().wholeLength()))
                 .toList();
     }
 }

@@ -4,23 +4,19 @@
  */
 package io.totemic.cpg.core;
 
+import static io.totemic.cpg.core.GroupsDriver.BOTH;
+import static io.totemic.cpg.core.GroupsDriver.OTHER;
+import static io.totemic.cpg.core.GroupsDriver.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
-import io.totemic.protocol.group.GroupMember;
-import io.totemic.protocol.group.MemberEvent;
-import io.totemic.protocol.group.Payload;
-import io.totemic.protocol.group.SendOptions;
-import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.ChangeReason;
-import static io.totemic.cpg.core.GroupsDriver.OTHER;
-import static io.totemic.cpg.core.GroupsDriver.SELF;
-import static io.totemic.cpg.core.GroupsDriver.BOTH;
-import java.util.List;
-import java.util.Random;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.SendOptions;
+import org.junit.jupiter.api.Test;
 
 /** Groups that wait for a program that is behind. */
 final class PausesTest {
@@ -76,7 +72,9 @@ final class PausesTest {
         driver.synchronise(new RingId(SELF, 12), BOTH, QuorumVerdict.State.QUORATE);
         driver.lag(program, Lag.NONE);
 
-        assertThat(driver.submitted).extracting(bytes -> CpgMessage.decode(bytes).isBehind()).containsExactly(true, true, false);
+        assertThat(driver.submitted)
+                .extracting(bytes -> CpgMessage.decode(bytes).isBehind())
+                .containsExactly(true, true, false);
     }
 
     @Test
@@ -92,6 +90,7 @@ final class PausesTest {
     }
 
     private boolean isAccepted(final GroupMember member) {
-        return driver.answerOf(driver.send(member, SendOptions.AGREED, new byte[1])).isAccepted();
+        return driver.answerOf(driver.send(member, SendOptions.AGREED, new byte[1]))
+                .isAccepted();
     }
 }

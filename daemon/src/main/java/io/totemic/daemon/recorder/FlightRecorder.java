@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.recorder;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.NodeProbe;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
@@ -26,7 +26,6 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records what a node does: its log with all debug lines, its states and configurations, and the frames that it sends

@@ -46,17 +46,17 @@ public final class DataCommand {
 
     @Command(name = "list", description = "List maps, lock tables and state machines, with size and status.")
     int list(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
-        return print(node, printer, "replicas", "", "group kind isDurable size bytes isServing reason");
+        return print(node, printer, "replicas", "", "name kind isDurable entries size isServing reason");
     }
 
     @Command(name = "locks", description = "List the locks in use, with the nodes that hold them and wait.")
     int locks(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
-        return print(node, printer, "locks", "", "table key mode holders waiters token isCurrent");
+        return print(node, printer, "locks", "", "table key mode holders waiters since token isCurrent");
     }
 
     @Command(name = "leaders", description = "List the leaders of elections and singletons.")
     int leaders(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
-        return print(node, printer, "leaders", "", "name kind leader candidates token isCurrent");
+        return print(node, printer, "leaders", "", "name kind leader candidates since token isCurrent");
     }
 
     @Command(name = "entries", description = "List the entries of a map.")
@@ -130,7 +130,8 @@ public final class DataCommand {
             description = "Let a state that refuses calls continue with what the present nodes have.")
     int recover(
             @Mixin final NodeClient node,
-            @Parameters(paramLabel = "GROUP", description = "As list shows it.") final String group,
+            @Parameters(paramLabel = "NAME", description = "As list shows it, or the name of its group.")
+                    final String group,
             @Option(
                             names = "--accept-data-loss",
                             required = true,
@@ -149,11 +150,8 @@ public final class DataCommand {
     private void warnIfLeftOut(final JsonNode replica) {
         if (!replica.path("isDurable").asBoolean(true)
                 && Set.of("map", "machine").contains(replica.path("kind").asText())) {
-            specification
-                    .commandLine()
-                    .getErr()
-                    .println("Left out, since it is not durable: "
-                            + replica.path("group").asText());
+            err().println("Left out, since it is not durable: "
+                    + replica.path("group").asText());
         }
     }
 
@@ -167,7 +165,7 @@ public final class DataCommand {
     }
 
     private PrintWriter err() {
-        return specification.commandLine().getErr();
+        return new TextLines(specification.commandLine().getErr());
     }
 
     private void describe(final Backup backup) {
@@ -182,11 +180,25 @@ public final class DataCommand {
             final String list,
             final String query,
             final String fields) {
-        return run(() -> node.forEach(list, query, page -> printer.print(page, List.of(fields.split(" ")), out())));
+        final List<String> columns = List.of(fields.split(" "));
+        return run(() -> {
+            if (printer.isJson()) {
+                node.forEach(list, query, page -> printer.print(page, columns, out()));
+                return;
+            }
+            final ForPeople people = new ForPeople(node.status());
+            node.forEach(
+                    list,
+                    query,
+                    page -> printer.print(page.stream().map(people::row).toList(), columns, out()));
+            if (list.equals("replicas")) {
+                people.budget().ifPresent(out()::println);
+            }
+        });
     }
 
     private PrintWriter out() {
-        return specification.commandLine().getOut();
+        return new TextLines(specification.commandLine().getOut());
     }
 
     private int run(final Work work) {
@@ -194,11 +206,7 @@ public final class DataCommand {
             work.run();
             return ExitStatus.OK;
         } catch (final IOException | UncheckedIOException | IllegalArgumentException failure) {
-            specification
-                    .commandLine()
-                    .getErr()
-                    .println("totemic data: "
-                            + (failure instanceof FileSystemException ? failure : failure.getMessage()));
+            err().println("totemic data: " + (failure instanceof FileSystemException ? failure : failure.getMessage()));
             return ExitStatus.FAILED;
         }
     }

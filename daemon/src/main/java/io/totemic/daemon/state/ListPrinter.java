@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.state;
 
-import io.totemic.protocol.Shown;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.totemic.protocol.Shown;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +24,10 @@ final class ListPrinter {
     private boolean isJson;
 
     private int[] widths;
+
+    boolean isJson() {
+        return isJson;
+    }
 
     void print(final List<JsonNode> items, final List<String> fields, final PrintWriter out) {
         if (isJson) {

@@ -4,9 +4,9 @@
  */
 package io.totemic.daemon.state;
 
-import io.totemic.config.SmallFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.config.SmallFile;
 import io.totemic.management.status.TlsSocket;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -53,6 +52,15 @@ final class NodeClient {
                 onPage.accept(page.path("items").valueStream().toList());
                 cursor = page.path("next").textValue();
             }
+        }
+    }
+
+    /** The status of the node; an empty one if its ring loop does not answer, which the lists do not need. */
+    JsonNode status() {
+        try (InputStream body = send("GET", "status")) {
+            return json.readTree(body);
+        } catch (final IOException silent) {
+            return json.createObjectNode();
         }
     }
 
@@ -112,8 +120,7 @@ final class NodeClient {
                 && !InetAddress.getByName(connection.getURL().getHost()).isLoopbackAddress()) {
             throw new IOException("the token is not sent in the clear: use a loopback address, or https://HOST:PORT");
         }
-        final String token =
-                new String(SmallFile.read(tokenFile), StandardCharsets.ISO_8859_1).strip();
+        final String token = new String(SmallFile.read(tokenFile), StandardCharsets.ISO_8859_1).strip();
         if (!token.matches("\\p{Graph}+")) {
             throw new IOException(tokenFile + " does not contain a token");
         }

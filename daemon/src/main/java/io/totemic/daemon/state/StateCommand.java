@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -93,15 +94,16 @@ public final class StateCommand implements Callable<Integer> {
             final Optional<ClusterConfig> config = config();
             final List<NodeFolder> folders = folders(config);
             return switch (action) {
-                case "adopt" -> adopt(folders, commandLine.getOut());
-                case "set-aside" -> setAside(theOnly(folders), commandLine.getOut());
-                default -> inspect(folders, config, commandLine.getOut());
+                case "adopt" -> adopt(folders, new TextLines(commandLine.getOut()));
+                case "set-aside" -> setAside(theOnly(folders), new TextLines(commandLine.getOut()));
+                default -> inspect(folders, config, new TextLines(commandLine.getOut()));
             };
         } catch (final IOException | UncheckedIOException | ConfigException failure) {
-            commandLine
-                    .getErr()
-                    .println("totemic state: "
-                            + (failure instanceof FileSystemException ? failure : failure.getMessage()));
+            final String message =
+                    "totemic state: " + (failure instanceof FileSystemException ? failure : failure.getMessage());
+            // The problems of a configuration have a line each.
+            (failure instanceof ConfigException ? message.lines() : Stream.of(message))
+                    .forEach(new TextLines(commandLine.getErr())::println);
             return ExitStatus.STATE_DIRECTORY;
         }
     }

@@ -95,12 +95,12 @@ final class ArchitectureTest {
     @Test
     void shouldLetNoAppenderStopTheRing() {
         LAW.urgentCodeQueuesItsLog().check(HOUSE);
-}
+    }
 
-@Test
-void shouldKeepNamesTextInAllLogs() {
-LAW.logsKeepNamesText().check(HOUSE);
-}
+    @Test
+    void shouldKeepNamesTextInAllLogs() {
+        LAW.logsKeepNamesText().check(HOUSE);
+    }
 
     @Test
     void shouldKeepAeronInTheLink() {

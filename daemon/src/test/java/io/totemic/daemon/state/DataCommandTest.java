@@ -107,11 +107,16 @@ final class DataCommandTest {
         awaitOutput("locks", "report shared 1 3 ");
         cluster.node(1).election("billing");
         awaitOutput("leaders", "billing election 2 1 ");
-        assertThat(run(0, "list" + node)).contains("totemic.map/orders map yes 2500 ");
+        assertThat(run(0, "list" + node))
+                .containsPattern("\norders map yes 2500 0.\\d of 64 MiB yes")
+                .contains("All state together: ");
         assertThat(run(0, "entries orders --json" + withToken).lines())
                 .hasSize(2_500)
                 .doesNotHaveDuplicates();
         assertThat(run(0, "entries cache" + withToken)).contains("a? ");
+        assertThat(run(0, "entries totemic.map/cache" + withToken)).contains("a? ");
+        assertThat(run(1, "entries a\u001b" + withToken)).contains("no map a? is open");
+        assertThat(run(0, "locks" + node)).containsPattern(" \\d\\d:\\d\\d:\\d\\d ");
         final String recover = "recover totemic.map/cache --accept-data-loss";
         for (final String guarded : List.of("entries orders", "backup " + directory.resolve("a"), recover)) {
             assertThat(run(1, guarded + node)).contains("401");
@@ -126,7 +131,7 @@ final class DataCommandTest {
         serve();
         final ReplicatedMap<String, String> lost = openAll().get(0);
         awaitOutput("list", "the state is lost");
-        run(0, recover + withToken);
+        run(0, recover.replace("totemic.map/", "") + withToken);
         assertThat(lost.asMap()).isEmpty();
     }
 

@@ -4,8 +4,8 @@
  */
 package io.totemic.management.access;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,7 +25,6 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.SslSessionInfo;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Recognises those who may change something. The files are read for each request, so what is withdrawn stops working

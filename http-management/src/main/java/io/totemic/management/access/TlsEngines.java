@@ -4,12 +4,11 @@
  */
 package io.totemic.management.access;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.config.SmallFile;
 import io.totemic.log.NodeLoggers;
-import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -24,7 +23,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The server's side of TLS for each new connection, with the files as they are then. A certificate and its key are

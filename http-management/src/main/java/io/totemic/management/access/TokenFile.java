@@ -31,8 +31,7 @@ final class TokenFile {
                         file,
                         "its mode is " + PosixFilePermissions.toString(mode) + ", must give other users no access");
             }
-            final String token =
-                    new String(SmallFile.read(file), StandardCharsets.ISO_8859_1).strip();
+            final String token = new String(SmallFile.read(file), StandardCharsets.ISO_8859_1).strip();
             if (!TOKEN.matcher(token).matches()) {
                 throw new UnusableFileException(file, "a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
             }

@@ -4,10 +4,9 @@
  */
 package io.totemic.management.live;
 
-import java.util.AbstractList;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeJournal;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,7 +57,7 @@ public final class JournalEvents implements Supplier<List<ByteString>> {
             return List.of();
         }
         final List<JournalPage.Entry> entries = page.after(after);
-        
+
         final long missed = page.last() - after - entries.size();
         final int first = missed > 0 ? 1 : 0;
         after = page.last();

@@ -4,13 +4,13 @@
  */
 package io.totemic.management.metrics;
 
-import io.totemic.journal.ClientBudget;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgCounters;
+import io.totemic.journal.ClientBudget;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.RingMeter;
 import io.totemic.journal.RingMeter.Counter;
@@ -49,7 +49,7 @@ public final class NodeMetrics {
         metrics.links();
         metrics.groups();
         StateMetrics.addTo(metrics.families, sources.budget(), sources.states());
-metrics.clients();
+        metrics.clients();
         return metrics.families.all();
     }
 
@@ -216,13 +216,15 @@ metrics.clients();
     }
 
     private void clients() {
- final ClientBudget.Usage usage = sources.host().clients().usage();
- families.gauge("client_budget_used_bytes", "Memory that C programs and clients of HTTP hold.", usage.usedBytes());
- families.gauge("client_budget_limit_bytes", "Memory that they may hold.", usage.limitBytes());
- families.counter("client_budget_refusals", "Their requests that were refused or had to wait.", usage.refusals());
- }
+        final ClientBudget.Usage usage = sources.host().clients().usage();
+        families.gauge(
+                "client_budget_used_bytes", "Memory that C programs and clients of HTTP hold.", usage.usedBytes());
+        families.gauge("client_budget_limit_bytes", "Memory that they may hold.", usage.limitBytes());
+        families.counter(
+                "client_budget_refusals", "Their requests that were refused or had to wait.", usage.refusals());
+    }
 
- private static int isOne(final boolean condition) {
+    private static int isOne(final boolean condition) {
         return condition ? 1 : 0;
     }
 }

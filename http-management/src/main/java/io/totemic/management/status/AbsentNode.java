@@ -4,11 +4,11 @@
  */
 package io.totemic.management.status;
 
-import io.totemic.protocol.Shown;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
+import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ final class AbsentNode {
 
     private final String sentence;
     /** Null if the node may not have a file. */
-private final Path configFile;
+    private final Path configFile;
 
     AbsentNode(final String address, final String reason, final Path configFile) {
         sentence = "no node answers at " + address + ": " + reason;
@@ -32,18 +32,21 @@ private final Path configFile;
     }
 
     String json() {
-        return "{\"verdict\":" + Shown.literal(sentence) + ",\"level\":\"unknown\"}\n";
+        return "{\"verdict\":" + Shown.jsonString(sentence) + ",\"level\":\"unknown\"}\n";
     }
 
     String text(final boolean isColoured) {
         final TerminalText text = new TerminalText(isColoured);
         text.line(TerminalText.RED, "", sentence);
         if (configFile == null) {
- text.line(TerminalText.PLAIN, TerminalText.INDENT, "an application serves HTTP only if it starts a ManagementServer or, with Spring Boot, sets"
- + " totemic.http.address; for a node of totemic node, name its file with --config");
- return text.toString();
- }
- text.title(configFile.toString());
+            text.line(
+                    TerminalText.PLAIN,
+                    TerminalText.INDENT,
+                    "an application serves HTTP only if it starts a ManagementServer or, with Spring Boot, sets"
+                            + " totemic.http.address; for a node of totemic node, name its file with --config");
+            return text.toString();
+        }
+        text.title(configFile.toString());
         try {
             final ParsedConfig parsed = ClusterConfig.read(configFile);
             parsed.problems().forEach(problem -> text.line(TerminalText.RED, TerminalText.INDENT, problem.toString()));

@@ -122,7 +122,11 @@ public final class StatusClient {
             final NodeQuestion.Answer answer = node.startsWith(HTTPS)
                     ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path)
                     : NodeQuestion.ask(node, path);
-            print(isJson ? Shown.json(answer.success().stripTrailing()) + (answer.success().endsWith("\n") ? "\n" : "") : answer.success());
+            print(
+                    isJson
+                            ? Shown.json(answer.success().stripTrailing())
+                                    + (answer.success().endsWith("\n") ? "\n" : "")
+                            : answer.success());
             return statusOf(answer.header(LEVEL));
         } catch (final IOException unreachable) {
             return printAbsence(unreachable.getMessage(), isColoured);
@@ -131,9 +135,9 @@ public final class StatusClient {
 
     private int printAbsence(final String reason, final boolean isColoured) {
         // The file of this host says nothing about a node that was named, which may be part of an application.
-final boolean isOfThisHost = node.equals(NodeQuestion.DEFAULT_NODE) && Files.exists(Path.of(DEFAULT_CONFIG));
-final String file = config == null && isOfThisHost ? DEFAULT_CONFIG : config;
-final AbsentNode absent = new AbsentNode(node, reason, file == null ? null : Path.of(file));
+        final boolean isOfThisHost = node.equals(NodeQuestion.DEFAULT_NODE) && Files.exists(Path.of(DEFAULT_CONFIG));
+        final String file = config == null && isOfThisHost ? DEFAULT_CONFIG : config;
+        final AbsentNode absent = new AbsentNode(node, reason, file == null ? null : Path.of(file));
         print(isJson ? absent.json() : absent.text(isColoured));
         return UNKNOWN;
     }

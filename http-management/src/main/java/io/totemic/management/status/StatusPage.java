@@ -4,15 +4,19 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.budget.Fill;
 import io.totemic.protocol.Shown;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes a {@link StatusView} as text for a terminal of 80 columns. */
 public final class StatusPage {
 
     private static final int NAME_MAX = 24;
+    private static final int COLUMN_MAX = 36;
     private static final int GROUPS_MAX = 12;
 
     private final StatusView view;
@@ -32,6 +36,7 @@ public final class StatusPage {
 
     private String write() {
         text.line(levelColour(), "", view.verdict());
+        states();
         nodes();
         quorum();
         section("Links", view.links());
@@ -111,27 +116,50 @@ public final class StatusPage {
                 : " for " + times.since(view.quorum().sinceMs());
     }
 
+    /** First, because the operator of an application looks for these; of them first those that do not serve. */
+    private void states() {
+        final List<StatusView.Group> states = view.groups().stream()
+                .filter(group -> group.replica() != null)
+                .sorted(Comparator.comparing(
+                                (StatusView.Group group) -> group.replica().equals("serves"))
+                        .thenComparing(group -> StateKind.of(group.name())))
+                .toList();
+        final String used = view.budgets().stream()
+                .filter(budget -> budget.name().equals(StatusView.Budget.STATE) && budget.limitBytes() > 0)
+                .map(budget -> ", " + Fill.of(budget.usedBytes(), budget.limitBytes()))
+                .collect(Collectors.joining());
+        rows("Replicated state" + used, states, StatusPage::replica);
+    }
+
     private void groups() {
-        if (view.groups().isEmpty()) {
+        rows(
+                "Groups",
+                view.groups().stream().filter(group -> group.replica() == null).toList(),
+                StatusPage::members);
+    }
+
+    /** Names are never cut, because they often differ only at their ends. */
+    private void rows(
+            final String title, final List<StatusView.Group> groups, final Function<StatusView.Group, String> facts) {
+        if (groups.isEmpty()) {
             return;
         }
-        text.title("Groups");
-        final List<String> names = view.groups().stream()
+        text.title(title);
+        final List<String> names = groups.stream()
                 .limit(GROUPS_MAX)
-                .map(group -> clipped(group.name(), NAME_MAX))
+                .map(group -> Shown.text(group.title()))
                 .toList();
+        final int width =
+                width(names.stream().filter(name -> name.length() <= COLUMN_MAX).toList());
         for (int i = 0; i < names.size(); i++) {
-            final StatusView.Group group = view.groups().get(i);
+            final String name = names.get(i);
             text.line(
                     TerminalText.PLAIN,
-                    TerminalText.INDENT + padded(names.get(i), width(names)),
-                    members(group) + replica(group));
+                    TerminalText.INDENT + padded(name, Math.max(width, name.length())),
+                    facts.apply(groups.get(i)));
         }
-        if (view.groups().size() > names.size()) {
-            text.line(
-                    TerminalText.PLAIN,
-                    TerminalText.INDENT,
-                    "and " + (view.groups().size() - names.size()) + " more");
+        if (groups.size() > names.size()) {
+            text.line(TerminalText.PLAIN, TerminalText.INDENT, "and " + (groups.size() - names.size()) + " more");
         }
     }
 
@@ -144,11 +172,9 @@ public final class StatusPage {
     }
 
     private static String replica(final StatusView.Group group) {
-        return group.replica() == null
-                ? ""
-                : group.replica().equals("serves")
-                        ? "; the replica here serves"
-                        : "; the replica here does not serve: " + group.replica();
+        return group.replica().equals("serves")
+                ? "serves; " + members(group)
+                : "does not serve here: " + group.replica() + "; " + members(group);
     }
 
     private void changes() {

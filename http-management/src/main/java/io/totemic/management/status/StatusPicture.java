@@ -5,6 +5,7 @@
 package io.totemic.management.status;
 
 import io.totemic.Replicas;
+import io.totemic.budget.StateUse;
 import io.totemic.config.NodeConfig;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -29,8 +31,8 @@ public final class StatusPicture {
 
     private static final int CHANGES = 8;
 
-    /** The groups of the node itself begin so. */
-    private static final String OWN_GROUP = "totemic.clients";
+    /** The groups of the node itself. */
+    private static final Set<String> OWN_GROUPS = Set.of("totemic.clients", "totemic.budget");
 
     private final StatusSources sources;
     private final Times times;
@@ -64,7 +66,10 @@ public final class StatusPicture {
                 verdict.sentence(),
                 verdict.level(isImpaired
                         || !sources.failedLinks().isEmpty()
-                        || !sources.sickNodes().isEmpty()),
+                        || !sources.sickNodes().isEmpty()
+                        || sources.budget().isNearlyFull()
+                        || sources.clients().isNearlyFull()
+                        || sources.states().stream().anyMatch(StateUse::isNearlyFull)),
                 times.nowMs(),
                 sources.view().self().nodeId().unsigned(),
                 new StatusView.Ring(
@@ -79,7 +84,18 @@ public final class StatusPicture {
                 links,
                 groups,
                 changes(),
-                StatusWarnings.of(sources, times));
+                StatusWarnings.of(sources, times),
+                List.of(
+                        new StatusView.Budget(
+                                StatusView.Budget.STATE,
+                                sources.budget().usedBytes(),
+                                sources.budget().limitBytes(),
+                                sources.budget().refusals()),
+                        new StatusView.Budget(
+                                StatusView.Budget.CLIENTS,
+                                sources.clients().usedBytes(),
+                                sources.clients().limitBytes(),
+                                sources.clients().refusals())));
     }
 
     private List<StatusView.Node> nodes() {
@@ -140,7 +156,7 @@ public final class StatusPicture {
         }
         final List<StatusView.Group> groups = new ArrayList<>();
         sources.groups().forEach((name, joined) -> {
-            if (!name.equals(OWN_GROUP)) {
+            if (!OWN_GROUPS.contains(name)) {
                 groups.add(new StatusView.Group(name, joined.size(), nodesOf(joined), replicas.remove(name)));
             }
         });

@@ -8,6 +8,7 @@ import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.budget.BudgetUse;
 import io.totemic.budget.StateUse;
+import io.totemic.journal.ClientBudget;
 import io.totemic.journal.JournalPage;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
@@ -36,4 +37,5 @@ public record StatusSources(
         List<LinkStatus> failedLinks,
         List<SickNode> sickNodes,
         BudgetUse budget,
-        List<StateUse> states) {}
+        List<StateUse> states,
+        ClientBudget.Usage clients) {}

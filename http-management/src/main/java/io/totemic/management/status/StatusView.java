@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 
@@ -21,6 +22,7 @@ import java.util.List;
  * @param groups the groups of the cluster, and the replicas on this node
  * @param changes what has happened to the cluster last, latest first
  * @param warnings what else may need attention; one sentence each
+ * @param budgets the memory for replicated state, and for the clients of this node
  */
 @JsonPropertyOrder({
     "verdict",
@@ -33,7 +35,8 @@ import java.util.List;
     "links",
     "groups",
     "changes",
-    "warnings"
+    "warnings",
+    "budgets"
 })
 public record StatusView(
         String verdict,
@@ -46,7 +49,8 @@ public record StatusView(
         List<String> links,
         List<Group> groups,
         List<Change> changes,
-        List<String> warnings) {
+        List<String> warnings,
+        List<Budget> budgets) {
 
     static final String OK = "ok";
     static final String WARNING = "warning";
@@ -99,8 +103,28 @@ public record StatusView(
      * @param nodes where they are
      * @param replica state of the replica on this node: {@code serves}, or why it does not; null if there is none
      */
-    @JsonPropertyOrder({"name", "members", "nodes", "replica"})
-    public record Group(String name, int members, List<Long> nodes, String replica) {}
+    @JsonPropertyOrder({"name", "members", "nodes", "replica", "title"})
+    public record Group(String name, int members, List<Long> nodes, String replica) {
+
+        /** As the application knows it: {@code map payments} for the group {@code totemic.map/payments}. */
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        public String title() {
+            final StateKind kind = StateKind.of(name);
+            return kind == StateKind.MACHINE && replica == null ? name : kind.titleOf(name);
+        }
+    }
+
+    /**
+     * A budget of memory.
+     *
+     * @param name {@code state} or {@code clients}
+     * @param refusals requests on this node for which it had no room
+     */
+    @JsonPropertyOrder({"name", "usedBytes", "limitBytes", "refusals"})
+    public record Budget(String name, long usedBytes, long limitBytes, long refusals) {
+        static final String STATE = "state";
+        static final String CLIENTS = "clients";
+    }
 
     /** Something that has happened, in one sentence. */
     @JsonPropertyOrder({"atMs", "text"})
@@ -112,5 +136,22 @@ public record StatusView(
         groups = List.copyOf(groups);
         changes = List.copyOf(changes);
         warnings = List.copyOf(warnings);
+        budgets = budgets == null ? List.of() : List.copyOf(budgets);
+    }
+
+    /** Without budgets. */
+    public StatusView(
+            final String verdict,
+            final String level,
+            final long atMs,
+            final long node,
+            final Ring ring,
+            final Quorum quorum,
+            final List<Node> nodes,
+            final List<String> links,
+            final List<Group> groups,
+            final List<Change> changes,
+            final List<String> warnings) {
+        this(verdict, level, atMs, node, ring, quorum, nodes, links, groups, changes, warnings, List.of());
     }
 }

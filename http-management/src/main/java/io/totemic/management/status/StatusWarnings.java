@@ -35,6 +35,9 @@ final class StatusWarnings {
         if (sources.budget().isNearlyFull()) {
             warnings.add(sources.budget().warning());
         }
+        if (sources.clients().isNearlyFull()) {
+            warnings.add(sources.clients().sentence());
+        }
         sources.states().stream().filter(StateUse::isNearlyFull).forEach(state -> warnings.add(state.warning()));
         sources.failedLinks().forEach(link -> warnings.add(link.sentence()));
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");

@@ -1,12 +1,15 @@
-// Who has joined which group, and whether the replicas of this node serve.
+// Who has joined which group. Groups with a replica on this node are shown as state.
 
-import {byId, html} from "./dom.js";
+import {byId, html, setText} from "./dom.js";
+import {drawBudget} from "./fill.js";
 
 export function drawGroups({status}) {
-  const {groups, nodes} = status;
+  const {nodes} = status;
+  const groups = status.groups.filter((group) => group.replica === null);
+  drawBudget(byId("clients"), "Memory for clients", status, "clients");
+  setText(byId("no-groups"), `Nobody has joined ${status.groups.length > 0 ? "any other" : "a"} group.`);
   byId("no-groups").hidden = groups.length > 0;
   byId("members").hidden = groups.length === 0;
-  const hasReplicas = groups.some((group) => group.replica !== null);
   const head = html(
     "tr",
     {},
@@ -15,13 +18,12 @@ export function drawGroups({status}) {
       html("th", {scope: "col", class: "lane", "aria-label": `Node ${node.nodeId}`}, String(node.nodeId)),
     ),
     html("th", {scope: "col", class: "number"}, "Members"),
-    hasReplicas ? html("th", {scope: "col"}, "Replica here") : null,
   );
   const rows = groups.map((group) =>
     html(
       "tr",
       {},
-      html("th", {scope: "row", class: "text"}, group.name),
+      html("th", {scope: "row", class: "text"}, group.title),
       ...nodes.map((node) => {
         const isThere = group.nodes.includes(node.nodeId);
         return html(
@@ -31,13 +33,6 @@ export function drawGroups({status}) {
         );
       }),
       html("td", {class: "number"}, String(group.members)),
-      hasReplicas
-        ? html(
-            "td",
-            {class: group.replica === "serves" || group.replica === null ? "" : "attention"},
-            group.replica === null ? "" : group.replica === "serves" ? "serves" : `waits: ${group.replica}`,
-          )
-        : null,
     ),
   );
   byId("members").replaceChildren(html("thead", {}, head), html("tbody", {}, ...rows));

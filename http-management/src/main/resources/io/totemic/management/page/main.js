@@ -81,7 +81,7 @@ listen({
     drawVotes(next);
     drawLinks(next);
     drawGroups(next);
-    drawState();
+    drawState(next);
     if (isOther || hasGap) {
       plots.reset((await fetchJson("cluster/rates"))?.samples ?? []);
     } else {

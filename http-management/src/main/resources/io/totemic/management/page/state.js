@@ -1,22 +1,37 @@
 // The replicas, locks and leaders of the application, a page at a time.
 
 import {byId, html} from "./dom.js";
+import {drawBudget, fill} from "./fill.js";
 import {fetchJson} from "./live.js";
+import {at} from "./words.js";
 
 const ROWS = 20;
 
-const nodes = (ids) => (ids.length === 0 ? "nobody" : `node ${ids.join(", ")}`);
+const KINDS = {locks: "lock table", machine: "state machine"};
+
+/** The names of the nodes by their ids. */
+let names = new Map();
+
+const nodes = (ids) => (ids.length === 0 ? "nobody" : ids.map((id) => names.get(id) || `node ${id}`).join(", "));
 const holders = (item, ids) => nodes(ids) + (item.isCurrent ? "" : " (last known)");
+const since = (item) => (item.sinceMs === null ? null : at(item.sinceMs));
+const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`);
+
+/** An embedded node opens this table by itself. */
+const tableName = (name) => (name === "totemic.default" ? "default" : name);
 
 class PagedTable {
   #cursors = [""];
   #page = null;
   #isFetching = false;
+  #drawn = "";
 
-  constructor(route, title, columns) {
+  /** The first of the columns names a row. */
+  constructor(route, query, title, columns) {
     this.route = route;
+    this.query = query;
     this.columns = columns;
-    this.table = html("table", {id: route});
+    this.table = html("table", {id: route, class: "cards"});
     this.back = html("button", {type: "button"}, "Previous page");
     this.forward = html("button", {type: "button"}, "Next page");
     this.back.onclick = () => this.#show(this.#cursors.slice(0, -1));
@@ -42,19 +57,25 @@ class PagedTable {
 
   async #show(cursors) {
     const before = this.#cursors;
-    const page = await fetchJson(`cluster/${this.route}?limit=${ROWS}&cursor=${cursors.at(-1)}`);
+    const page = await fetchJson(`cluster/${this.route}?limit=${ROWS}&cursor=${cursors.at(-1)}${this.query}`);
     if (page === null || before !== this.#cursors) {
       return;
     }
-    const hasChanged = JSON.stringify(page) !== JSON.stringify(this.#page);
+    const content = JSON.stringify([page, [...names]]);
     this.#cursors = cursors;
     this.#page = page;
     this.back.hidden = cursors.length === 1;
     this.forward.hidden = page.next === null;
     this.section.hidden = page.items.length === 0 && this.back.hidden;
-    if (hasChanged) {
+    if (content !== this.#drawn) {
+      this.#drawn = content;
       const head = Object.keys(this.columns).map((name) => html("th", {scope: "col"}, name));
-      const cells = (item) => Object.values(this.columns).map((cell) => html("td", {}, String(cell(item) ?? "")));
+      const cells = (item) =>
+        Object.entries(this.columns).map(([label, cell], column) =>
+          column === 0
+            ? html("th", {scope: "row", class: "text"}, cell(item))
+            : html("td", {"data-label": label}, cell(item)),
+        );
       this.table.replaceChildren(
         html("thead", {}, html("tr", {}, ...head)),
         html("tbody", {}, ...page.items.map((item) => html("tr", {}, ...cells(item)))),
@@ -63,29 +84,38 @@ class PagedTable {
   }
 }
 
-const tables = [
-  new PagedTable("replicas", "Replicated state", {
-    Name: (replica) => replica.name,
-    Kind: (replica) => (replica.isDurable ? `${replica.kind}, durable` : replica.kind),
-    Size: (replica) => replica.size,
-    Bytes: (replica) => replica.bytes,
-    "Replica here": (replica) => (replica.isServing ? "serves" : `waits: ${replica.reason}`),
-  }),
-  new PagedTable("leaders", "Leaders", {
-    Name: (election) => election.name,
-    Kind: (election) => election.kind,
-    Leader: (election) => holders(election, election.leader === null ? [] : [election.leader]),
-    "Next in line": (election) => nodes(election.candidates),
-  }),
-  new PagedTable("locks", "Locks", {
-    Table: (lock) => lock.table,
-    Key: (lock) => lock.key,
-    Mode: (lock) => lock.mode,
-    "Held by": (lock) => holders(lock, lock.holders),
-    Waiting: (lock) => nodes(lock.waiters),
-  }),
-];
+const replicas = new PagedTable("replicas", "&leaders=false", "Replicated state", {
+  Name: (replica) => (replica.kind === "locks" ? tableName(replica.name) : replica.name),
+  Kind: (replica) => (KINDS[replica.kind] ?? replica.kind) + (replica.isDurable ? ", durable" : ""),
+  Entries: (replica) => replica.size?.toLocaleString("en") ?? null,
+  Size: (replica) =>
+    replica.usedBytes === null ? null : fill(replica.usedBytes, replica.limitBytes, replica.refusals),
+  "Replica here": (replica) => (replica.isServing ? "serves" : waits(replica.reason)),
+});
+const leaders = new PagedTable("leaders", "", "Leaders", {
+  Name: (election) => election.name + (election.kind === "singleton" ? " (singleton)" : ""),
+  Leader: (election) =>
+    html(
+      "span",
+      {},
+      holders(election, election.leader === null ? [] : [election.leader]),
+      ...(election.reason === "" ? [] : ["; ", waits(election.reason)]),
+    ),
+  Since: since,
+  "Next in line": (election) => nodes(election.candidates),
+});
+const locks = new PagedTable("locks", "", "Locks", {
+  Key: (lock) => lock.key || lock.table,
+  Table: (lock) => (lock.key === "" ? null : tableName(lock.table)),
+  "Held by": (lock) => holders(lock, lock.holders) + (lock.mode === "shared" ? ", shared" : ""),
+  Since: since,
+  Waiting: (lock) => nodes(lock.waiters),
+});
+const budget = html("p", {id: "budget", class: "budget"});
+replicas.section.firstChild.after(budget);
 
-export function drawState() {
-  tables.forEach((table) => table.refresh());
+export function drawState({status}) {
+  names = new Map(status.nodes.map((node) => [node.nodeId, node.name]));
+  drawBudget(budget, "All state together", status, "state");
+  [replicas, leaders, locks].forEach((table) => table.refresh());
 }

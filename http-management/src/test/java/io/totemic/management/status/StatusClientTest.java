@@ -85,6 +85,14 @@ final class StatusClientTest {
     }
 
     @Test
+    void shouldNotExplainTheFileOfThisHostForANodeThatWasNamed() throws Exception {
+        assertThat(run("--node", "127.0.0.1:" + freePort())).isEqualTo(3);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("no node answers")
+                .doesNotContain("corosync.conf");
+    }
+
+    @Test
     void shouldSayWhatIsWrongWithTheConfiguration() throws Exception {
         final Path config = Files.writeString(directory.resolve("corosync.conf"), "totem {\n    version: 9\n}\n");
 

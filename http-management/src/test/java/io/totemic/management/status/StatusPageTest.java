@@ -12,6 +12,7 @@ import io.totemic.budget.BudgetUse;
 import io.totemic.budget.Footprint;
 import io.totemic.budget.StateUse;
 import io.totemic.config.ClusterConfig;
+import io.totemic.journal.ClientBudget;
 import io.totemic.journal.Disturbances;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
@@ -89,11 +90,35 @@ final class StatusPageTest {
     private final TreeMap<NodeId, JournalPage.Presence> presence = new TreeMap<>();
     private final List<JournalPage.Entry> events = new ArrayList<>();
     private final Map<FrameFault, Long> drops = new TreeMap<>();
+    private ClientBudget.Usage clients = new ClientBudget.Usage(0, 64 << 20, 0);
     private JournalPage.Entry quorum;
     private Disturbances pauses = new Disturbances(0, 0, 0);
 
     private BudgetUse budget = new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0);
     private List<StateUse> states = List.of();
+
+    @Test
+    void shouldShowStateFirstByTheNamesOfItsUsersAndWarnOfGreedyClients() {
+        for (final String group : List.of(
+                "totemic.locks/totemic.leader/billing", "totemic.locks/totemic.default", "totemic.map/payments")) {
+            groups.put(group, List.of(new GroupMember(ONE, 0)));
+            replicas.add(new Replicas.Status(group, true, ""));
+        }
+        clients = new ClientBudget.Usage(52 << 20, 64 << 20, 0);
+        final StatusView view =
+                view(NodeSet.of(ONE, TWO, THREE), QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
+
+        assertThat(view.level()).isEqualTo("warning");
+        assertThat(StatusPage.of(view, ZONE, false))
+                .containsSubsequence(
+                        "Replicated state",
+                        "  map payments        serves",
+                        "election billing",
+                        "default lock table",
+                        "Nodes",
+                        "clients of this node use 52 of 64 MiB")
+                .doesNotContain("totemic.map", "totemic.locks", "Groups");
+    }
 
     @Test
     void shouldSayInOneSentenceThatAllIsWell() {
@@ -181,6 +206,10 @@ final class StatusPageTest {
         assertThat(page).isEqualTo("""
                 2 of 3 nodes are up and quorate; absent: node 3 for 4 min
 
+                Replicated state, 0 of 1 MiB
+                  state machine orders  does not serve here: its state is on the way; 2 members
+                                        on nodes 1, 2
+
                 Nodes of cluster orders
                      1  db1  10.0.0.1   1 vote   up for 3 h 20 min, this node
                      2  db2  10.0.0.2   1 vote   up for 3 h 20 min
@@ -196,9 +225,7 @@ final class StatusPageTest {
                   for 30 s
 
                 Groups
-                  a?[2Jname that is longe…  1 member on node 1
-                  orders                    2 members on nodes 1, 2; the replica here does not
-                                            serve: its state is on the way
+                  a?[2Jname that is longer than a column  1 member on node 1
 
                 Warnings
                   this process stood still 2 times, longest 1 s, last 5 min ago
@@ -262,7 +289,8 @@ final class StatusPageTest {
                         List.of(),
                         sick,
                         budget,
-                        states),
+                        states,
+                        clients),
                 NOW_MS,
                 ZONE);
     }

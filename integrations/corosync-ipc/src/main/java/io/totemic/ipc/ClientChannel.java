@@ -4,11 +4,11 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.journal.ClientBudget;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.SharedRing;
 import io.totemic.ipc.linux.ClientSocket;
+import io.totemic.journal.ClientBudget;
 import io.totemic.protocol.group.Payload;
 import java.util.ArrayDeque;
 
@@ -49,20 +49,21 @@ final class ClientChannel {
     private final ClientSocket socket;
     private final ClientRings rings;
     private final ClientRequest request;
-private final ClientBudget budget;
-private final UnreadEvents unread;
-private final ClientBudget.Account handles;
+    private final ClientBudget budget;
+    private final UnreadEvents unread;
+    private final ClientBudget.Account handles;
     private final ArrayDeque<Event> waiting = new ArrayDeque<>();
     private int owedSignals;
     private long receivedEvents;
     private long waitingBytes;
-private long unpaidBytes;
+    private long unpaidBytes;
     private boolean isBroken;
 
-    ClientChannel(final ClientSocket socket, final ClientRings rings, final ClientBudget budget, final UnreadEvents unread) {
-this.budget = budget;
-this.unread = unread;
-handles = budget.open(ClientBudget.Use.HANDLES, PREPAID_BYTES / 2);
+    ClientChannel(
+            final ClientSocket socket, final ClientRings rings, final ClientBudget budget, final UnreadEvents unread) {
+        this.budget = budget;
+        this.unread = unread;
+        handles = budget.open(ClientBudget.Use.HANDLES, PREPAID_BYTES / 2);
         this.socket = socket;
         this.rings = rings;
         request = new ClientRequest(rings.requests().ring());
@@ -178,8 +179,8 @@ handles = budget.open(ClientBudget.Use.HANDLES, PREPAID_BYTES / 2);
         for (Event event = waiting.peekFirst(); event != null; event = waiting.peekFirst()) {
             if (!write(event.head, event.tail, event.from, event.count)) {
                 break;
- }
- removeFirst();
+            }
+            removeFirst();
         }
         isBroken |= !rings.events().ring().post();
         if (owedSignals > 0) {
@@ -224,7 +225,7 @@ handles = budget.open(ClientBudget.Use.HANDLES, PREPAID_BYTES / 2);
     void close() {
         isBroken = true;
         dropEvents();
-handles.close();
+        handles.close();
         rings.close();
     }
 }

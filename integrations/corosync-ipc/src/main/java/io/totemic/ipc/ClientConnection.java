@@ -4,10 +4,10 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
+import io.totemic.log.NodeLoggers;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -18,7 +18,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connected client: handles its requests one after the other, and stops when the client is gone. Each service has a
@@ -30,7 +29,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
 
     private static final int REQUESTS_AT_ONCE = 64;
     private static final int FLUSH_DELAY_MAX_MS = 32;
-private static final int POLL_DELAY_MS = 4;
+    private static final int POLL_DELAY_MS = 4;
 
     /** What may wait for a client of a service without back-pressure. */
     private static final long BACKLOG_MAX_BYTES = 8L * 1024 * 1024;
@@ -195,15 +194,15 @@ private static final int POLL_DELAY_MS = 4;
         }
         if (isOverflowing()) {
             channel.budget().onRefused("the events of a client");
-LOG.warn(
+            LOG.warn(
                     "Process {} is {} bytes of events behind: it is disconnected",
                     channel.socket().peer().pid(),
                     channel.waitingBytes());
             channel.drop();
         }
         if ((isLeft || isPolling()) && !isFlushComing) {
-isFlushComing = true;
-loop.after(isLeft ? flushDelayMs : POLL_DELAY_MS, () -> self.tell(Turn.FLUSH));
+            isFlushComing = true;
+            loop.after(isLeft ? flushDelayMs : POLL_DELAY_MS, () -> self.tell(Turn.FLUSH));
             flushDelayMs = Math.min(2 * flushDelayMs, FLUSH_DELAY_MAX_MS);
         }
         onFlushed();

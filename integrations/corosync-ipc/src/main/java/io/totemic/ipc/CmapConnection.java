@@ -4,8 +4,8 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.cmap.core.CmapStore;
 import io.totemic.cmap.Cmap;
+import io.totemic.cmap.core.CmapStore;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.ipc.core.ClientError;
@@ -25,9 +25,9 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 final class CmapConnection extends ClientConnection {
 
     /** About the memory that a tracker needs, with the longest key. */
-static final int TRACKER_BYTES = 1024;
+    static final int TRACKER_BYTES = 1024;
 
-private final ActorRef<Cmap.Command> cmap;
+    private final ActorRef<Cmap.Command> cmap;
     private final ActorRef<Cmap.Answer> answers;
     private final Iterators<Map.Entry<String, CmapValue>> iterators = new Iterators<>(channel());
 
@@ -35,7 +35,6 @@ private final ActorRef<Cmap.Command> cmap;
     private final Map<Long, Long> instances = new HashMap<>();
 
     private Cmap.Name map = Cmap.Name.CONFIGURATION;
-    
 
     // Of the request that is being handled.
     private int asked;
@@ -61,14 +60,14 @@ private final ActorRef<Cmap.Command> cmap;
                 })
                 .onMessage(Cmap.Changed.class, changed -> {
                     for (final long tracker : changed.trackers()) {
-final Long known = instances.get(tracker);
-if (known != null && isOverflowing()) {
-// It must not miss a change and go on.
-channel().drop();
-} else if (known != null) {
-channel().tell(CmapMessages.changed(known, changed.change()));
-}
-}
+                        final Long known = instances.get(tracker);
+                        if (known != null && isOverflowing()) {
+                            // It must not miss a change and go on.
+                            channel().drop();
+                        } else if (known != null) {
+                            channel().tell(CmapMessages.changed(known, changed.change()));
+                        }
+                    }
                     return serve();
                 });
     }
@@ -90,7 +89,7 @@ channel().tell(CmapMessages.changed(known, changed.change()));
                 final long tracker = CmapMessages.handle(request);
                 if (instances.containsKey(tracker)) {
                     instance = instances.remove(tracker);
-channel().release(TRACKER_BYTES);
+                    channel().release(TRACKER_BYTES);
                     cmap.tell(new Cmap.Untrack(tracker, answers));
                 } else {
                     done(ClientError.NOT_EXIST);
@@ -131,10 +130,10 @@ channel().release(TRACKER_BYTES);
             case CmapMessages.ITERATE -> cmap.tell(new Cmap.List(map, key, answers));
             default -> {
                 if (!channel().tryHold(TRACKER_BYTES, "a tracker")) {
-done(ClientError.NO_MEMORY);
-return;
-}
-instance = CmapMessages.instance(request);
+                    done(ClientError.NO_MEMORY);
+                    return;
+                }
+                instance = CmapMessages.instance(request);
                 cmap.tell(new Cmap.Track(
                         map,
                         new CmapTracker(key, CmapMessages.number(request)),
@@ -175,9 +174,9 @@ instance = CmapMessages.instance(request);
     private void onAnswer(final Cmap.Answer answer) {
         if (answer instanceof Cmap.Refused refused) {
             if (asked == CmapMessages.TRACK) {
-channel().release(TRACKER_BYTES);
-}
-done(CmapMessages.errorOf(refused.why()));
+                channel().release(TRACKER_BYTES);
+            }
+            done(CmapMessages.errorOf(refused.why()));
         } else if (answer instanceof Cmap.Found found) {
             respond(CmapMessages.found(found.value(), capacityBytes));
         } else if (answer instanceof Cmap.Listed listed) {

@@ -66,7 +66,7 @@ final class CmapWatch extends AbstractBehavior<Object> {
                 })
                 .onMessage(Cmap.Changed.class, changed -> {
                     final ToolAnswer line = ToolAnswer.of(CmapLine.of(changed.change(), call.format()));
-changed.trackers().forEach(tracker -> printer.accept(line));
+                    changed.trackers().forEach(tracker -> printer.accept(line));
                     return this;
                 })
                 .build();

@@ -4,9 +4,9 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.journal.ClientBudget;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.ipc.linux.ClientSocket;
+import io.totemic.journal.ClientBudget;
 import io.totemic.journal.NodeEvent;
 import io.totemic.journal.NodeJournal;
 import java.io.IOException;

@@ -106,8 +106,11 @@ public final class CorosyncClients {
         return Behaviors.setup(context -> {
             final DispatcherSelector here = DispatcherSelector.sameAsParent();
             final ConnectedClients clients = new ConnectedClients(node.journal());
-            final ActorRef<Cmap.Command> cmap =
-                    context.spawn(CmapActor.create(new NodeStatistics(node, configuration, clients), new BudgetForKeys(clients.budget())), "cmap", here);
+            final ActorRef<Cmap.Command> cmap = context.spawn(
+                    CmapActor.create(
+                            new NodeStatistics(node, configuration, clients), new BudgetForKeys(clients.budget())),
+                    "cmap",
+                    here);
             ServedKeys.get(context.getSystem()).serve(cmap);
             final List<ListenerActor.Service> services = new ArrayList<>();
             services.add(new ListenerActor.Service(

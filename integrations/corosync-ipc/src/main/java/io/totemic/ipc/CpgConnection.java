@@ -4,29 +4,25 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.journal.ClientBudget;
-import io.totemic.cpg.PartListener;
-import io.totemic.cpg.core.Lag;
-import io.totemic.ipc.core.ClientLag;
-import io.totemic.protocol.group.SendResult;
 import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
+import io.totemic.cpg.PartListener;
+import io.totemic.cpg.core.Lag;
 import io.totemic.ipc.core.ClientError;
+import io.totemic.ipc.core.ClientLag;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.CpgMessages;
-import io.totemic.ipc.core.Outbox;
-import io.totemic.ipc.core.PartsOfMessage;
+import io.totemic.journal.ClientBudget;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
+import io.totemic.protocol.group.SendResult;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,8 +45,11 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
 
     private static final long ACKNOWLEDGED_BYTES = WINDOW_BYTES / 8;
 
+    private static final String BUDGET_GROUP = "totemic.budget";
+
     /** Beginnings of the names of groups whose members in the node would have to hold whatever a client sends. */
-    private static final List<String> OWN_GROUPS = List.of(ClusterCommands.GROUP, "totemic.budget", "totemic.map/", "totemic.lock/", "totemic.locks/");
+    private static final List<String> OWN_GROUPS =
+            List.of(ClusterCommands.GROUP, BUDGET_GROUP, "totemic.map/", "totemic.lock/", "totemic.locks/");
 
     /** About the memory that an element of an iterator needs. */
     private static final int NEXT_BYTES = 64;
@@ -62,7 +61,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
 
     private record PassedOn(long number, int bytes, ClientError result) {}
 
-private record Joined(ByteGroup group) {}
+    private record Joined(ByteGroup group) {}
 
     private record Answer(ClientMessage message) {}
 
@@ -72,11 +71,10 @@ private record Joined(ByteGroup group) {}
 
     private final TotemicNode node;
     private final Set<ProcessInGroup> members;
-    private final ZeroCopyBuffers buffers =
-            new ZeroCopyBuffers(channel());
-private final CpgSends sends = new CpgSends(this, channel().budget());
-private final Iterators<Next> iterators = new Iterators<>(channel());
-private ClientLag lag = new ClientLag();
+    private final ZeroCopyBuffers buffers = new ZeroCopyBuffers(channel());
+    private final CpgSends sends = new CpgSends(this, channel().budget());
+    private final Iterators<Next> iterators = new Iterators<>(channel());
+    private ClientLag lag = new ClientLag();
 
     /** Null if the client is in no group. */
     private ProcessInGroup membership;
@@ -126,15 +124,15 @@ private ClientLag lag = new ClientLag();
                 })
                 .onMessage(Receipt.class, receipt -> {
                     sends.onReceipt(receipt.bytes);
-return serve();
-})
-.onMessage(PassedOn.class, passed -> {
-sends.onPassedOn(passed.number, passed.bytes, passed.result);
-return serve();
-})
+                    return serve();
+                })
+                .onMessage(PassedOn.class, passed -> {
+                    sends.onPassedOn(passed.number, passed.bytes, passed.result);
+                    return serve();
+                })
                 .onMessage(Joined.class, joined -> {
                     group = joined.group;
-receiving = group;
+                    receiving = group;
                     respond(CpgMessages.done(CpgMessages.JOIN, ClientError.OK));
                     return serve();
                 })
@@ -200,10 +198,10 @@ receiving = group;
             }
             case CpgMessages.PART -> {
                 if (group == null) {
-answerPart(ClientError.NOT_EXIST);
-} else {
-sends.addPart(request);
-}
+                    answerPart(ClientError.NOT_EXIST);
+                } else {
+                    sends.addPart(request);
+                }
             }
             case CpgMessages.ZERO_COPY_ALLOCATE ->
                 respond(CpgMessages.done(id, buffers.adopt(CpgMessages.bufferPath(request))));
@@ -224,9 +222,9 @@ sends.addPart(request);
                 respond(CpgMessages.done(id, ClientError.OK));
             }
             case CpgMessages.FINALIZE -> onFinalize();
-default -> respond(CpgMessages.done(id, ClientError.NOT_SUPPORTED));
-}
-sends.onHandled();
+            default -> respond(CpgMessages.done(id, ClientError.NOT_SUPPORTED));
+        }
+        sends.onHandled();
     }
 
     // Joining and leaving.
@@ -297,10 +295,10 @@ sends.onHandled();
     private void forgetMembership() {
         members.remove(membership);
         membership = null;
-group = null;
-receiving = null;
-lag = new ClientLag();
-sends.onLeft();
+        group = null;
+        receiving = null;
+        lag = new ClientLag();
+        sends.onLeft();
     }
 
     // Messages of the client.
@@ -337,7 +335,9 @@ sends.onLeft();
     @Override
     public void passOn(final Payload part, final long number) {
         final int bytes = part.length();
-        getContext().pipeToSelf(group.multicastPart(part), (result, failure) -> new PassedOn(number, bytes, errorOf(result)));
+        getContext()
+                .pipeToSelf(
+                        group.multicastPart(part), (result, failure) -> new PassedOn(number, bytes, errorOf(result)));
     }
 
     /** Corosync answers INTERRUPT if a join tears a message. More programs know what to do about TRY_AGAIN. */
@@ -439,7 +439,12 @@ sends.onLeft();
         final int wholeBytes = content.wholeLength();
         if (wholeBytes <= CpgMessages.MESSAGE_MAX_BYTES) {
             if (!isFinalized) {
-                channel().tell(CpgMessages.delivered(delivered.group(), delivered.sender(), wholeBytes), content, 0, wholeBytes);
+                channel()
+                        .tell(
+                                CpgMessages.delivered(delivered.group(), delivered.sender(), wholeBytes),
+                                content,
+                                0,
+                                wholeBytes);
             }
             return;
         }
@@ -454,7 +459,13 @@ sends.onLeft();
                 channel().tell(head, content, from, partBytes);
             } else {
                 final boolean isLast = offset + partBytes == wholeBytes;
-                channel().tell(head, Payload.of(original), offset, partBytes, isLast ? () -> sends.onReturned(original) : () -> {});
+                channel()
+                        .tell(
+                                head,
+                                Payload.of(original),
+                                offset,
+                                partBytes,
+                                isLast ? () -> sends.onReturned(original) : () -> {});
             }
         }
     }
@@ -483,10 +494,11 @@ sends.onLeft();
                                 : new Answer(ClientMessage.response(0, ClientError.FAILED_OPERATION)));
     }
 
-    /** All groups but the one that the nodes use themselves. */
+    /** All groups but those that the nodes use themselves. */
     static SortedMap<String, List<GroupMember>> withoutOwn(final SortedMap<String, List<GroupMember>> groups) {
         final TreeMap<String, List<GroupMember>> others = new TreeMap<>(groups);
         others.remove(ClusterCommands.GROUP);
+        others.remove(BUDGET_GROUP);
         return others;
     }
 
@@ -507,7 +519,9 @@ sends.onLeft();
                 }
             });
             final long handle = iterators.add(entries.iterator(), (long) NEXT_BYTES * entries.size());
-return handle == 0 ? CpgMessages.done(CpgMessages.ITERATE, ClientError.NO_MEMORY) : CpgMessages.iterator(handle);
+            return handle == 0
+                    ? CpgMessages.done(CpgMessages.ITERATE, ClientError.NO_MEMORY)
+                    : CpgMessages.iterator(handle);
         });
     }
 
@@ -525,7 +539,7 @@ return handle == 0 ? CpgMessages.done(CpgMessages.ITERATE, ClientError.NO_MEMORY
     @Override
     void onClosed() {
         buffers.close();
-sends.close();
+        sends.close();
         members.remove(membership);
     }
 }

@@ -280,9 +280,10 @@ final class CpgSends implements AutoCloseable {
     private void refuse(final int wholeBytes) {
         budget.onRefused("a long message");
         final boolean isDeaf = System.nanoTime() - deafUntilNs < 0;
-        abandon(isDeaf && wholeBytes > budget.mostBytes(ClientBudget.Use.MESSAGES)
-                ? ClientError.NO_MEMORY
-                : ClientError.TRY_AGAIN);
+        abandon(
+                isDeaf && wholeBytes > budget.mostBytes(ClientBudget.Use.MESSAGES)
+                        ? ClientError.NO_MEMORY
+                        : ClientError.TRY_AGAIN);
     }
 
     private void abandon(final ClientError answer) {

@@ -4,20 +4,20 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.log.NodeLoggers;
-import io.totemic.journal.ClientBudget;
-import java.util.Map;
-import java.util.HashMap;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.ipc.core.Handshake;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.ServerSocket;
+import io.totemic.journal.ClientBudget;
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.Done;
@@ -30,7 +30,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Accepts the connections of clients. Each service has a socket. A client sends a greeting, is admitted or refused, and
@@ -165,8 +164,8 @@ final class ListenerActor extends AbstractBehavior<Object> {
                 })
                 .onMessage(Gone.class, gone -> {
                     clients.remove(gone.client);
- connections.release(ClientChannel.PREPAID_BYTES);
- connectionsOf.compute(gone.processId, (same, count) -> count == 1 ? null : count - 1);
+                    connections.release(ClientChannel.PREPAID_BYTES);
+                    connectionsOf.compute(gone.processId, (same, count) -> count == 1 ? null : count - 1);
                     return this;
                 })
                 .onMessage(Done.class, done -> Behaviors.stopped())
@@ -229,7 +228,8 @@ final class ListenerActor extends AbstractBehavior<Object> {
             send(greeting, Handshake.refused(TRY_AGAIN));
             return false;
         }
-        if (!connections.tryTake(ClientChannel.PREPAID_BYTES, connectionsOf.getOrDefault(peer.pid(), 0) < FEW_CONNECTIONS)) {
+        if (!connections.tryTake(
+                ClientChannel.PREPAID_BYTES, connectionsOf.getOrDefault(peer.pid(), 0) < FEW_CONNECTIONS)) {
             budget.onRefused("a connection");
             send(greeting, Handshake.refused(TRY_AGAIN));
             return false;
@@ -276,7 +276,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
 
     private void close() {
         connections.close();
-servers.forEach(loop::close);
+        servers.forEach(loop::close);
         greetings.forEach(greeting -> loop.close(greeting.socket));
     }
 }

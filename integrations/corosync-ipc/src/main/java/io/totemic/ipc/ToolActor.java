@@ -4,13 +4,13 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.log.NodeLoggers;
-import io.totemic.journal.ClientBudget;
 import io.totemic.TotemicNode;
 import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
+import io.totemic.journal.ClientBudget;
+import io.totemic.log.NodeLoggers;
 import io.totemic.quorum.VoteQuorum;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -26,7 +26,6 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves Totemic's own tools. Each call of a tool is one connection with one {@linkplain ToolProtocol request}. */
 final class ToolActor extends AbstractBehavior<Object> {
@@ -54,7 +53,7 @@ final class ToolActor extends AbstractBehavior<Object> {
     private final Admission admission;
     private final ToolSocket server;
     private final QuorumNews news;
-private final ClientBudget budget;
+    private final ClientBudget budget;
 
     /** The calls with one answer, from the oldest. */
     private final ArrayDeque<ToolCall> calls = new ArrayDeque<>();
@@ -88,7 +87,7 @@ private final ClientBudget budget;
             final String prefix) {
         super(context);
         this.news = news;
-budget = node.journal().host().clients();
+        budget = node.journal().host().clients();
         this.tools = tools;
         this.admission = admission;
         self = context.getSelf();
@@ -183,7 +182,9 @@ budget = node.journal().host().clients();
 
     private void watch(final ToolCall call, final Tool tool, final List<String> arguments) {
         final Behavior<?> watcher = tool.watch(arguments, answer -> print(call, answer));
-if (watcher == null || watches.size() == CALLS_AT_ONCE || !call.tryHold((long) CmapConnection.TRACKER_BYTES * arguments.size())) {
+        if (watcher == null
+                || watches.size() == CALLS_AT_ONCE
+                || !call.tryHold((long) CmapConnection.TRACKER_BYTES * arguments.size())) {
             end(call);
             return;
         }
@@ -219,8 +220,8 @@ if (watcher == null || watches.size() == CALLS_AT_ONCE || !call.tryHold((long) C
     private void end(final ToolCall call) {
         if (!call.socket().isClosed()) {
             loop.close(call.socket());
-call.onEnded();
-calls.remove(call);
+            call.onEnded();
+            calls.remove(call);
             final ActorRef<?> watcher = watches.remove(call);
             if (watcher != null) {
                 getContext().stop(watcher);

@@ -4,14 +4,14 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.journal.ClientBudget;
-import java.util.concurrent.TimeUnit;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
+import io.totemic.journal.ClientBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A connection of a tool, with its request, and the answers that have not been sent. Used only on the client loop. */
 final class ToolCall {
@@ -35,12 +35,12 @@ final class ToolCall {
     private int sent;
     private long unsentBytes;
     private boolean isWaiting;
-private boolean isCutOff;
-private long lastReadNs;
+    private boolean isCutOff;
+    private long lastReadNs;
 
     ToolCall(final ClientSocket socket, final ClientBudget budget) {
-this.budget = budget;
-account = budget.open(ClientBudget.Use.HANDLES);
+        this.budget = budget;
+        account = budget.open(ClientBudget.Use.HANDLES);
         this.socket = socket;
     }
 
@@ -86,13 +86,14 @@ account = budget.open(ClientBudget.Use.HANDLES);
         if (!tryHold(bytes.length)) {
             // The last thing that the tool hears, so that it does not go on with a gap.
             isCutOff = true;
-            bytes = ToolProtocol.toBytes(ToolAnswer.failed("The budget for clients has no room. Error CS_ERR_NO_MEMORY\n"));
+            bytes = ToolProtocol.toBytes(
+                    ToolAnswer.failed("The budget for clients has no room. Error CS_ERR_NO_MEMORY\n"));
             account.take(bytes.length);
         }
         if (unsent.isEmpty()) {
-lastReadNs = System.nanoTime();
-}
-unsent.addLast(bytes);
+            lastReadNs = System.nanoTime();
+        }
+        unsent.addLast(bytes);
         unsentBytes += bytes.length;
     }
 
@@ -125,16 +126,16 @@ unsent.addLast(bytes);
                 return false;
             }
             sent += count;
-if (count > 0) {
-lastReadNs = System.nanoTime();
-}
+            if (count > 0) {
+                lastReadNs = System.nanoTime();
+            }
             unsentBytes -= count;
             if (sent == answer.length) {
                 account.release(unsent.removeFirst().length);
                 sent = 0;
             } else if (count == 0) {
                 return unsentBytes < UNSENT_MAX_BYTES
- && (unsentBytes <= SMALL_BYTES || System.nanoTime() - lastReadNs < HANGS_NS);
+                        && (unsentBytes <= SMALL_BYTES || System.nanoTime() - lastReadNs < HANGS_NS);
             }
         }
         return !socket.isClosed();

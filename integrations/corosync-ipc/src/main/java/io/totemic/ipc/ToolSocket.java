@@ -4,19 +4,18 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.ServerSocket;
 import io.totemic.journal.HostConditions;
+import io.totemic.log.NodeLoggers;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The socket at which tools find the node. Is opened again if its name is removed. Used only on the client loop. */
 final class ToolSocket {

@@ -7,7 +7,6 @@ package io.totemic.ipc;
 import io.totemic.journal.ClientBudget;
 import io.totemic.protocol.group.Payload;
 import java.util.IdentityHashMap;
-import java.util.Map;
 
 /**
  * Counts the events that wait for all clients against their budget. A payload that waits for several clients is in
@@ -19,7 +18,7 @@ final class UnreadEvents {
     private static final int SHARED_MIN_BYTES = 512;
 
     private final ClientBudget.Account account;
-    private final Map<Payload, Integer> holders = new IdentityHashMap<>();
+    private final IdentityHashMap<Payload, Integer> holders = new IdentityHashMap<>();
 
     UnreadEvents(final ClientBudget budget) {
         account = budget.open(ClientBudget.Use.EVENTS);

@@ -4,18 +4,17 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.TotemicNode;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.cmap.core.WritableKeys;
+import io.totemic.log.NodeLoggers;
 import io.totemic.quorum.core.VoteChange;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The key with which an operator ends the wait of {@code wait_for_all} on all nodes: {@code pcs quorum unblock} sets it

@@ -4,11 +4,11 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.Handshake;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.ipc.linux.SharedFile;
+import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The buffers of {@code cpg_zcb_alloc} of one client. Each is a file that the client has mapped, with our handle u64 at
@@ -31,21 +30,21 @@ final class ZeroCopyBuffers implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("/(dev/shm|var/run|run)/corosync_zerocopy-[A-Za-z0-9]{6}");
     private static final int BUFFERS_MAX = 4096;
     private static final int BUFFER_BYTES = 256;
-private static final int HANDLE_OFFSET = 8;
+    private static final int HANDLE_OFFSET = 8;
     private static final int LENGTH_OFFSET = 48;
     private static final int MESSAGE_OFFSET = 56;
     private static final ThreadLocal<UnsafeBuffer> SCRATCH =
             ThreadLocal.withInitial(() -> new UnsafeBuffer(ByteBuffer.allocateDirect(Handshake.MESSAGE_MAX_BYTES)));
 
     private final ClientChannel channel;
-private final ClientSocket.Peer peer;
+    private final ClientSocket.Peer peer;
     private final Map<Long, SharedFile> files = new HashMap<>();
     private long lastHandle;
     private boolean isRefusalLogged;
 
     ZeroCopyBuffers(final ClientChannel channel) {
-this.channel = channel;
-peer = channel.socket().peer();
+        this.channel = channel;
+        peer = channel.socket().peer();
     }
 
     /** Takes over a file of the client. */
@@ -56,7 +55,9 @@ peer = channel.socket().peer();
         try {
             final SharedFile file = SharedFile.adopt(Path.of(path), peer.uid());
             SCRATCH.get().putLong(0, ++lastHandle);
-            if (files.size() == BUFFERS_MAX || !file.write(HANDLE_OFFSET, SCRATCH.get(), 0, Long.BYTES) || !channel.tryHold(BUFFER_BYTES, "a zero-copy buffer")) {
+            if (files.size() == BUFFERS_MAX
+                    || !file.write(HANDLE_OFFSET, SCRATCH.get(), 0, Long.BYTES)
+                    || !channel.tryHold(BUFFER_BYTES, "a zero-copy buffer")) {
                 file.close();
                 return refuse(ClientError.NO_RESOURCES, "there is no room beside the " + files.size() + " that it has");
             }
@@ -98,8 +99,8 @@ peer = channel.socket().peer();
             return ClientError.NOT_EXIST;
         }
         file.close();
-channel.release(BUFFER_BYTES);
-return ClientError.OK;
+        channel.release(BUFFER_BYTES);
+        return ClientError.OK;
     }
 
     @Override

@@ -5,24 +5,20 @@
 package io.totemic.ipc;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
+
+import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
+import io.totemic.cmap.core.CmapTracker;
+import io.totemic.cmap.core.CmapType;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
-import io.totemic.protocol.NodeId;
-import io.totemic.journal.ClientBudget;
+import io.totemic.ipc.core.CmapMessages;
+import io.totemic.ipc.core.CpgMessages;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.LocalClient;
-import io.totemic.ipc.core.CpgMessages;
-import io.totemic.ipc.core.CmapMessages;
-import io.totemic.cmap.core.CmapType;
-import io.totemic.cmap.core.CmapTracker;
+import io.totemic.journal.ClientBudget;
+import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -39,10 +35,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import com.typesafe.config.ConfigFactory;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A single node with a budget of 8 MiB, and clients that want more. */
 @Timeout(120)
@@ -70,14 +71,38 @@ final class ClientBudgetsTest {
         assumeTrue(Host.missing().isEmpty(), "needs Linux with glibc");
         final String text;
         try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            text = ("totem {\nversion: 2\nsecauth: off\ninterface {\nmcastport: %d\n}\n}\nsystem {\nstate_dir: %s\n}\n"
-                    + "nodelist {\nnode {\nnodeid: 1\nring0_addr: 127.0.0.1\n}\n}\n").formatted(free.getLocalPort(), directory);
+            text = """
+                    totem {
+                        version: 2
+                        secauth: off
+                        interface {
+                            mcastport: %d
+                        }
+                    }
+                    system {
+                        state_dir: %s
+                    }
+                    nodelist {
+                        node {
+                            nodeid: 1
+                            ring0_addr: 127.0.0.1
+                        }
+                    }
+                    """.formatted(free.getLocalPort(), directory);
         }
         final ClusterConfig config = ClusterConfig.fromText(text);
-        system = ActorSystem.create(Behaviors.empty(), "budget", ConfigFactory.parseString("totemic.clients.budget = 8 MiB").withFallback(ConfigFactory.load()));
+        system = ActorSystem.create(
+                Behaviors.empty(),
+                "budget",
+                ConfigFactory.parseString("totemic.clients.budget = 8 MiB").withFallback(ConfigFactory.load()));
         final Totemic totemic = Totemic.get(system);
         totemic.start(config, NodeId.of(1)).toCompletableFuture().join();
-        CorosyncClients.serve(system, totemic, new ServedConfiguration(config, WrittenKeys.of(text)), NodeControl.NONE, PREFIX)
+        CorosyncClients.serve(
+                        system,
+                        totemic,
+                        new ServedConfiguration(config, WrittenKeys.of(text)),
+                        NodeControl.NONE,
+                        PREFIX)
                 .toCompletableFuture()
                 .join();
         budget = totemic.journal().host().clients();
@@ -131,7 +156,9 @@ final class ClientBudgetsTest {
         assertThat(sendFrom(sender, message, CpgMessages.MESSAGE_MAX_BYTES)).isEqualTo(OK);
 
         assertThat(Arrays.equals(receive(late, 1).get(0), message)).isTrue();
-        assertThat(budget.usage().usedBytes()).as("the sender's copy is the original").isLessThan(7 * MIB);
+        assertThat(budget.usage().usedBytes())
+                .as("the sender's copy is the original")
+                .isLessThan(7 * MIB);
         assertThat(Arrays.equals(receive(sender, 1).get(0), message)).isTrue();
     }
 
@@ -215,7 +242,8 @@ final class ClientBudgetsTest {
         return bytes;
     }
 
-    private static int set(final LocalClient client, final String key, final CmapType type, final int bytes) throws IOException {
+    private static int set(final LocalClient client, final String key, final CmapType type, final int bytes)
+            throws IOException {
         final UnsafeBuffer set = keyRequest(CmapMessages.SET, key, bytes);
         set.putLong(280, bytes);
         set.putByte(288, (byte) type.number());

@@ -4,11 +4,11 @@
  */
 package io.totemic.coordination;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
 import io.totemic.coordination.core.Outsiders;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.SendResult;
@@ -30,7 +30,6 @@ import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.UniqueAddress;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes members from the Pekko cluster as {@link Outsiders} decides. The nodes tell each other their addresses in

@@ -4,9 +4,9 @@
  */
 package io.totemic.coordination;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.Totemic;
 import io.totemic.lock.Locks;
+import io.totemic.log.NodeLoggers;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +14,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What the leases and the downing provider of an actor system share: its Totemic node, and a table of locks. */
 final class PekkoNode implements Extension {

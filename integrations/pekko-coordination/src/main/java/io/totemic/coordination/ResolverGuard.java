@@ -4,9 +4,9 @@
  */
 package io.totemic.coordination;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.QuorumVerdict;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +14,6 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a node that was outside the ring with quorum from removing others. The Split Brain Resolver acts on either

@@ -4,7 +4,6 @@
  */
 package io.totemic.coordination;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.calls.Callbacks;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
@@ -12,6 +11,7 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.lock.Locks.NotHeld;
+import io.totemic.log.NodeLoggers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,6 @@ import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A lease of Pekko that is a lock of Totemic. Select it by configuration: {@code use-lease = "totemic.pekko.lease"}.

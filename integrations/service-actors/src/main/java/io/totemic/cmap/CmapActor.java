@@ -4,20 +4,20 @@
  */
 package io.totemic.cmap;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import io.totemic.cmap.core.WritableKeys;
 import io.totemic.cmap.core.CmapChange;
 import io.totemic.cmap.core.CmapRefusal;
 import io.totemic.cmap.core.CmapStore;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
+import io.totemic.cmap.core.WritableKeys;
 import io.totemic.protocol.Effects;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,7 +43,7 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
     private static final Duration STATISTICS_ARE_FRESH = Duration.ofMillis(100);
     private static final Duration STATISTICS_ARE_COMPARED = Duration.ofMillis(1500);
     private static final List<String> SETTINGS = List.of("uidgid.", "logging.", "quorum.");
-private static final Cmap.Done DONE = new Cmap.Done();
+    private static final Cmap.Done DONE = new Cmap.Done();
 
     private record Subscription(long number, Cmap.Name map, CmapTracker tracker, ActorRef<Cmap.Changed> subscriber) {}
 
@@ -53,6 +53,7 @@ private static final Cmap.Done DONE = new Cmap.Done();
 
     /** What each key that a user has written takes of the room. */
     private final Map<String, Integer> taken = new HashMap<>();
+
     private final CmapStore store = new CmapStore();
     private final Effects<CmapChange> changes = new Effects<>();
     private final TreeMap<Long, Subscription> subscriptions = new TreeMap<>();
@@ -80,9 +81,10 @@ private static final Cmap.Done DONE = new Cmap.Done();
     private CmapActor(
             final ActorContext<Cmap.Command> context,
             final TimerScheduler<Cmap.Command> timers,
-            final Statistics source, final KeyRoom room) {
-super(context);
-this.room = room;
+            final Statistics source,
+            final KeyRoom room) {
+        super(context);
+        this.room = room;
         this.timers = timers;
         this.source = source;
     }
@@ -155,7 +157,8 @@ this.room = room;
     private CmapRefusal set(final String key, final CmapValue value) {
         final int bytes = CmapStore.bytesOf(key, value);
         final int growth = bytes - taken.getOrDefault(key, 0);
-        final boolean isAllowed = CmapStore.isKey(key) && !CmapStore.isReadOnly(key) && WritableKeys.refusalOf(key, value) == null;
+        final boolean isAllowed =
+                CmapStore.isKey(key) && !CmapStore.isReadOnly(key) && WritableKeys.refusalOf(key, value) == null;
         if (isAllowed && growth > 0 && !room.tryTake(growth, SETTINGS.stream().anyMatch(key::startsWith))) {
             return CmapRefusal.NO_ROOM;
         }
@@ -197,12 +200,14 @@ this.room = room;
 
     private void tell(final Cmap.Name map, final CmapChange change) {
         final Map<ActorRef<Cmap.Changed>, List<Long>> trackersOf = new LinkedHashMap<>();
-for (final Subscription subscription : subscriptions.values()) {
-if (subscription.map() == map && subscription.tracker().wants(change)) {
-trackersOf.computeIfAbsent(subscription.subscriber(), first -> new ArrayList<>()).add(subscription.number());
-}
-}
-trackersOf.forEach((subscriber, trackers) -> subscriber.tell(new Cmap.Changed(trackers, change)));
+        for (final Subscription subscription : subscriptions.values()) {
+            if (subscription.map() == map && subscription.tracker().wants(change)) {
+                trackersOf
+                        .computeIfAbsent(subscription.subscriber(), first -> new ArrayList<>())
+                        .add(subscription.number());
+            }
+        }
+        trackersOf.forEach((subscriber, trackers) -> subscriber.tell(new Cmap.Changed(trackers, change)));
     }
 
     /** Passes a map to {@code reader}, at once unless it must be computed. */

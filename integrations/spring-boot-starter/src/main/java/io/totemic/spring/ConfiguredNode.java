@@ -4,11 +4,11 @@
  */
 package io.totemic.spring;
 
-import io.totemic.log.NodeLoggers;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.embedded.NodeBuilder;
+import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import java.nio.file.Path;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /** Starts a node as the properties say. Errors name properties, not the methods of the builder. */
 final class ConfiguredNode {

@@ -4,11 +4,11 @@
  */
 package io.totemic.spring;
 
-import io.totemic.log.NodeLoggers;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.totemic.Quorum;
 import io.totemic.Totemic;
+import io.totemic.log.NodeLoggers;
 import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
@@ -40,7 +40,6 @@ import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The locks of ShedLock, as entries with a TTL in a durable map. A job cannot be told that it has lost a lock, so an

@@ -32,7 +32,12 @@ public final class Payload {
         this(length, pieces, joined, 0, length);
     }
 
-    private Payload(final int length, final List<ByteBuffer> pieces, final byte[] joined, final int offset, final int wholeLength) {
+    private Payload(
+            final int length,
+            final List<ByteBuffer> pieces,
+            final byte[] joined,
+            final int offset,
+            final int wholeLength) {
         this.length = length;
         this.offset = offset;
         this.wholeLength = wholeLength;

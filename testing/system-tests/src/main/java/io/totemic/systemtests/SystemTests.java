@@ -39,7 +39,7 @@ import picocli.CommandLine.Command;
             FloodScenario.class,
             FullHeapScenario.class,
             GreedyClientsScenario.class,
-GroupsScenario.class,
+            GroupsScenario.class,
             HostileScenario.class,
             HttpLoadScenario.class,
             IdleLinksScenario.class,

@@ -56,7 +56,7 @@ final class SlowScenariosTest {
     @ValueSource(
             strings = {
                 "greedy-clients",
-"idle-links",
+                "idle-links",
                 "links",
                 "links --mode active",
                 "lost-group",

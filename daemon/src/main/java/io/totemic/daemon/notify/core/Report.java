@@ -21,7 +21,7 @@ public record Report(String text, Map<String, String> facts) {
     private static final String PREFIX = "TOTEMIC_";
 
     public Report {
- text = Shown.text(text);
+        text = Shown.text(text);
         facts = Collections.unmodifiableMap(new TreeMap<>(facts));
     }
 

@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.notify.core;
 
-import io.totemic.protocol.Shown;
 import io.totemic.daemon.notify.core.NodeEvents.Event;
+import io.totemic.protocol.Shown;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

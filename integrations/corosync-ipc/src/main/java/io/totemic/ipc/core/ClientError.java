@@ -11,7 +11,7 @@ public enum ClientError {
     TIMEOUT(5),
     TRY_AGAIN(6),
     INVALID_PARAM(7),
-NO_MEMORY(8),
+    NO_MEMORY(8),
     BUSY(10),
     ACCESS(11),
     NOT_EXIST(12),

@@ -140,7 +140,7 @@ public final class CmapMessages {
             case KEY_RULE -> ClientError.NAME_TOO_LONG;
             case VALUE_RULE -> ClientError.INVALID_PARAM;
             case NOT_SUPPORTED -> ClientError.NOT_SUPPORTED;
-case NO_ROOM -> ClientError.NO_MEMORY;
+            case NO_ROOM -> ClientError.NO_MEMORY;
         };
     }
 }

@@ -21,7 +21,7 @@ public final class Outbox {
     public static final int MESSAGE_BYTES = 64;
 
     /** Little, because an idle client keeps this much of the budget. */
-private static final int RECEIPT_BYTES = 16 * 1024;
+    private static final int RECEIPT_BYTES = 16 * 1024;
 
     /**
      * Messages to be sent.
@@ -73,7 +73,10 @@ private static final int RECEIPT_BYTES = 16 * 1024;
         owedBytes -= receiptBytes;
     }
 
-    /** Discards what can no longer be sent. Receipts that were asked for still come. Returns the credit that is free now. */
+    /**
+     * Discards what can no longer be sent. Receipts that were asked for still come. Returns the credit that is free
+     * now.
+     */
     public long clear() {
         final long freedBytes = unaskedBytes;
         messages.clear();

@@ -5,9 +5,10 @@
 package io.totemic.ipc.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import io.totemic.cpg.core.Lag;
 import io.totemic.ipc.core.ClientLag.Room;
+import org.junit.jupiter.api.Test;
 
 final class ClientLagTest {
 

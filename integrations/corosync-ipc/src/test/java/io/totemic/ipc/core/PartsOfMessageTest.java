@@ -4,9 +4,9 @@
  */
 package io.totemic.ipc.core;
 
-import io.totemic.protocol.group.Payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.group.Payload;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,6 @@
  */
 package io.totemic.ipc.linux;
 
-import java.util.concurrent.locks.LockSupport;
 import com.sun.jna.Native;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.Handshake;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The client's end of a connection, with the behaviour of libqb. */

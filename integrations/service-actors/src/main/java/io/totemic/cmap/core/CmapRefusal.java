@@ -16,6 +16,6 @@ public enum CmapRefusal {
     VALUE_RULE,
     /** This cannot be tracked in this map. */
     NOT_SUPPORTED,
-/** The budget for clients has no room for the key. */
-NO_ROOM
+    /** The budget for clients has no room for the key. */
+    NO_ROOM
 }

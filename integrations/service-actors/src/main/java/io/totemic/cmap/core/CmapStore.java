@@ -22,7 +22,7 @@ import java.util.TreeMap;
 public final class CmapStore {
 
     private static final int ENTRY_BYTES = 160;
-private static final int KEY_MIN_CHARACTERS = 3;
+    private static final int KEY_MIN_CHARACTERS = 3;
     private static final int KEY_MAX_CHARACTERS = 255;
 
     private static final List<String> READ_ONLY_PREFIXES = List.of(

@@ -43,8 +43,12 @@ public final class ChunksTarget implements FuzzTarget {
             final CpgMessage chunk = CpgMessage.decode(bytes);
             for (int i = 0; chunk != null && chunk.function() == CpgMessage.CHUNK && i <= times; i++) {
                 final ChunkAssembly.Added added = assembly.onChunk(sender, chunk, true);
- Expect.that(added == null || added.part().offset() + added.part().length() <= added.part().wholeLength(), "a part lies within its message");
- final byte[] payload = added == null ? null : added.whole();
+                Expect.that(
+                        added == null
+                                || added.part().offset() + added.part().length()
+                                        <= added.part().wholeLength(),
+                        "a part lies within its message");
+                final byte[] payload = added == null ? null : added.whole();
                 if (payload != null) {
                     isComplete = true;
                     Expect.that(

@@ -36,8 +36,8 @@ public final class GreedyClientsScenario extends Scenario {
     private static final int LONG_LIMIT_S = 170;
 
     /** As in the script {@code totemic}. */
-    private static final List<String> HEAP =
-            List.of("-XX:+UseSerialGC", "-Xms96m", "-Xmx320m", "-Xmn24m", "-XX:SurvivorRatio=3", "-XX:+ExitOnOutOfMemoryError");
+    private static final List<String> HEAP = List.of(
+            "-XX:+UseSerialGC", "-Xms96m", "-Xmx320m", "-Xmn24m", "-XX:SurvivorRatio=3", "-XX:+ExitOnOutOfMemoryError");
 
     /** A client that hangs may hold up the ring for 10 s. */
     private static final long ROUND_LIMIT_MS = 15_000;
@@ -80,10 +80,12 @@ public final class GreedyClientsScenario extends Scenario {
     protected void run() throws Exception {
         Namespaces.requirePossible();
         try (Namespaces spaces = new Namespaces("greedy", NODES);
-                Ring nodes = new Ring(options, spaces, NODES, options.configuration(spaces, NODES, List.of("token: 5000")))) {
+                Ring nodes = new Ring(
+                        options, spaces, NODES, options.configuration(spaces, NODES, List.of("token: 5000")))) {
             hosts = spaces;
             ring = nodes;
-            program = CProgram.compile(getClass(), "greedy-client", ring.directory(), "-lcpg", "-l:libcmap.so.4", "-lpthread");
+            program = CProgram.compile(
+                    getClass(), "greedy-client", ring.directory(), "-lcpg", "-l:libcmap.so.4", "-lpthread");
             ring.nodes().forEach(node -> ring.startMember(node, List.of(), daemon(node), List.of()));
             ring.awaitRing();
             final long formations = ring.formations();
@@ -106,7 +108,8 @@ public final class GreedyClientsScenario extends Scenario {
         if (node > currentNodes()) {
             return List.of(earlier.toAbsolutePath().toString(), "node");
         }
-        return Commands.java(Stream.concat(HEAP.stream(), Stream.of(Daemon.class.getName(), "node")).toArray(String[]::new));
+        return Commands.java(Stream.concat(HEAP.stream(), Stream.of(Daemon.class.getName(), "node"))
+                .toArray(String[]::new));
     }
 
     private int currentNodes() {
@@ -142,7 +145,8 @@ public final class GreedyClientsScenario extends Scenario {
         exchange("senders that read only between their calls", List.of(1, 1, 2, 3), List.of(), false);
     }
 
-    private void exchange(final String what, final List<Integer> senders, final List<Integer> receivers, final boolean hasThread)
+    private void exchange(
+            final String what, final List<Integer> senders, final List<Integer> receivers, final boolean hasThread)
             throws InterruptedException {
         final int members = senders.size() + receivers.size();
         final String group = "long-" + started.size();
@@ -152,16 +156,27 @@ public final class GreedyClientsScenario extends Scenario {
         for (int i = 0; i < members; i++) {
             final boolean isSender = i < senders.size();
             final int node = isSender ? senders.get(i) : receivers.get(i - senders.size());
-            all.add(start(node, "long", LONG_LIMIT_S, group, isSender ? bytes : 0, members, senders.size(), hasThread ? 1 : 0));
+            all.add(start(
+                    node,
+                    "long",
+                    LONG_LIMIT_S,
+                    group,
+                    isSender ? bytes : 0,
+                    members,
+                    senders.size(),
+                    hasThread ? 1 : 0));
         }
         final List<List<String>> results = new ArrayList<>();
         for (final NodeProcess client : all) {
             results.add(client.await("DONE", 0).fields());
         }
         report().claim(
-                results.stream().distinct().count() == 1 && results.get(0).subList(0, 2).equals(List.of(String.valueOf(senders.size()), "0")),
-                "%d MiB each, %s: all have received all, whole and in one order %s",
-                bytes / MIB, what, results.stream().distinct().toList());
+                        results.stream().distinct().count() == 1
+                                && results.get(0).subList(0, 2).equals(List.of(String.valueOf(senders.size()), "0")),
+                        "%d MiB each, %s: all have received all, whole and in one order %s",
+                        bytes / MIB,
+                        what,
+                        results.stream().distinct().toList());
         claimAlive();
     }
 
@@ -174,10 +189,12 @@ public final class GreedyClientsScenario extends Scenario {
             // Most are on one node. Those that send have partners on the others.
             final boolean isSending = kind.equals("flood") || kind.equals("deaf");
             final int node = isSending && i % 4 == 3 ? 2 + i / 4 % (currentNodes() - 1) : 1;
-            final int bytes = input.equals("all") && kind.equals("deaf") && i % 2 == 0 ? 60 * MIB : i % 5 == 0 ? 2000 : 1_000_000;
-            greedy.add(isSending
-                    ? start(node, kind, seconds, kind + started.size() / 2, bytes)
-                    : start(node, kind, seconds, options.httpPort(node)));
+            final int bytes =
+                    input.equals("all") && kind.equals("deaf") && i % 2 == 0 ? 60 * MIB : i % 5 == 0 ? 2000 : 1_000_000;
+            greedy.add(
+                    isSending
+                            ? start(node, kind, seconds, kind + started.size() / 2, bytes)
+                            : start(node, kind, seconds, options.httpPort(node)));
             if (kind.equals("flood")) {
                 readers.add(greedy.get(i));
             }
@@ -186,9 +203,17 @@ public final class GreedyClientsScenario extends Scenario {
             final NodeProcess.Line done = client.await("DONE", 0);
             final NodeProcess.Line budget = client.await("BUDGET", 0);
             report().claim(
-                    done.number(0) > 0 && done.number(1) == 0 && done.number(2) < ROUND_LIMIT_MS,
-                    "%s, node %d: %d failures of the modest client, longest of %d rounds %d ms; at most %s of %s MiB used, %d refusals so far",
-                    input, client.node(), done.number(1), done.number(0), done.number(2), mib(budget.number(0)), mib(budget.number(1)), budget.number(2));
+                            done.number(0) > 0 && done.number(1) == 0 && done.number(2) < ROUND_LIMIT_MS,
+                            "%s, node %d: %d failures of the modest client, longest of %d rounds %d ms; at most"
+                                    + " %s of %s MiB used, %d refusals so far",
+                            input,
+                            client.node(),
+                            done.number(1),
+                            done.number(0),
+                            done.number(2),
+                            mib(budget.number(0)),
+                            mib(budget.number(1)),
+                            budget.number(2));
         }
         long wrong = 0;
         long received = 0;
@@ -198,7 +223,12 @@ public final class GreedyClientsScenario extends Scenario {
             wrong += done.number(1) + done.number(2);
         }
         if (!readers.isEmpty()) {
-            report().claim(received > 0 && wrong == 0, "%s: slow readers have received %d messages; %d gaps or disconnections", input, received, wrong);
+            report().claim(
+                            received > 0 && wrong == 0,
+                            "%s: slow readers have received %d messages; %d gaps or disconnections",
+                            input,
+                            received,
+                            wrong);
         }
         for (final NodeProcess client : greedy) {
             client.kill();
@@ -224,8 +254,10 @@ public final class GreedyClientsScenario extends Scenario {
         for (final NodeProcess client : startModest(12)) {
             final NodeProcess.Line budget = client.await("BUDGET", 0);
             report().claim(
-                    budget.number(3) >= 0 && budget.number(3) < budget.number(1) / 32 + MIB / 2,
-                    "node %d has not run out of memory, and %s MiB of its budget are still used", client.node(), mib(budget.number(3)));
+                            budget.number(3) >= 0 && budget.number(3) < budget.number(1) / 32 + MIB / 2,
+                            "node %d has not run out of memory, and %s MiB of its budget are still used",
+                            client.node(),
+                            mib(budget.number(3)));
         }
     }
 }

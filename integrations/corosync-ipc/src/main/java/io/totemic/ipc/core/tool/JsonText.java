@@ -44,6 +44,6 @@ final class JsonText {
         if (value instanceof List<?> values) {
             return values.stream().map(JsonText::of).collect(Collectors.joining(", ", "[", "]"));
         }
-        return value instanceof String text ? Shown.literal(text) : String.valueOf(value);
+        return value instanceof String text ? Shown.jsonString(text) : String.valueOf(value);
     }
 }

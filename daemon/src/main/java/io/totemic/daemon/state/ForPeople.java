@@ -1,0 +1,82 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.totemic.budget.Fill;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Turns the items of lists into what a table shows: nodes by their names, sizes with their limits, times. */
+final class ForPeople {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+
+    private final JsonNode status;
+    private final Map<Long, String> names = new HashMap<>();
+
+    /** {@code status} is that of the node; an empty one if it has not answered. */
+    ForPeople(final JsonNode status) {
+        this.status = status;
+        status.path("nodes")
+                .forEach(node -> names.put(
+                        node.path("nodeId").asLong(), node.path("name").asText()));
+    }
+
+    /** A copy of an item, with the columns of its table. */
+    JsonNode row(final JsonNode item) {
+        final ObjectNode row = item.deepCopy();
+        for (final String field : List.of("holders", "waiters", "candidates")) {
+            final ArrayNode nodes = row.putArray(field);
+            item.path(field).forEach(node -> nodes.add(nameOf(node)));
+        }
+        row.put("leader", item.hasNonNull("leader") ? nameOf(item.get("leader")) : "");
+        row.put(
+                "since",
+                item.hasNonNull("sinceMs")
+                        ? TIME.format(Instant.ofEpochMilli(item.get("sinceMs").asLong())
+                                .atZone(ZoneId.systemDefault()))
+                        : "");
+        row.set("entries", item.get("size"));
+        // Nodes of earlier builds tell only the bytes of maps.
+        row.put(
+                "size",
+                sizeOf(
+                        item.hasNonNull("usedBytes") ? item.get("usedBytes") : item.path("bytes"),
+                        item.path("limitBytes")));
+        return row;
+    }
+
+    private String nameOf(final JsonNode node) {
+        final String name = names.getOrDefault(node.asLong(), "");
+        return name.isEmpty() ? node.asText() : name;
+    }
+
+    private static String sizeOf(final JsonNode bytes, final JsonNode limit) {
+        if (!bytes.isNumber()) {
+            return "";
+        }
+        return limit.isNumber() ? Fill.of(bytes.asLong(), limit.asLong()) : Fill.of(bytes.asLong());
+    }
+
+    /** How much of the budget all states use; empty if the node does not say. */
+    Optional<String> budget() {
+        return status.path("budgets")
+                .valueStream()
+                .filter(budget -> budget.path("name").asText().equals("state"))
+                .findFirst()
+                .map(budget -> "All state together: " + sizeOf(budget.path("usedBytes"), budget.path("limitBytes"))
+                        + (budget.path("refusals").asLong() > 0
+                                ? ", " + budget.path("refusals") + " calls refused"
+                                : ""));
+    }
+}
