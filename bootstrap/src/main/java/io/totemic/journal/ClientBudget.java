@@ -144,9 +144,11 @@ public final class ClientBudget {
     private boolean hasRoom(final Use use, final long bytes, final boolean isSmall) {
         final long most = mostBytes(use);
         final long ofUse = bytesByUse.getOrDefault(use, 0L) + bytes;
+        // Each message becomes an event, and those who have sent the waiting ones may send as many again.
+        final long headroom = use == Use.MESSAGES ? eventBytes : 0;
         return isSmall
                 ? ofUse <= most + most / 8 && usedBytes - eventBytes + bytes <= limitBytes - limitBytes / 16
-                : ofUse <= most && usedBytes + bytes <= limitBytes - limitBytes / 8;
+                : ofUse <= most && usedBytes + headroom + bytes <= limitBytes - limitBytes / 8;
     }
 
     private synchronized boolean tryAdd(final Use use, final long bytes, final boolean isSmall) {

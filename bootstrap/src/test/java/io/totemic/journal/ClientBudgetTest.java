@@ -35,6 +35,14 @@ final class ClientBudgetTest {
     }
 
     @Test
+    void shouldStopMessagesEarlyWhileEventsWait() {
+        budget.open(Use.EVENTS).take(14 * MIB);
+
+        assertThat(budget.open(Use.MESSAGES).tryTake(1)).isFalse();
+        assertThat(budget.open(Use.HTTP).tryTake(1)).isTrue();
+    }
+
+    @Test
     void shouldGiveWhatStaysOnlyAShare() {
         final ClientBudget.Account keys = budget.open(Use.KEYS);
 

@@ -5,7 +5,6 @@
 package io.totemic.management;
 
 import io.totemic.journal.ClientBudget;
-import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -14,44 +13,30 @@ import org.apache.pekko.util.ByteString;
  */
 final class ConnectionRoom implements AutoCloseable {
 
-    private static final int PLAIN_BYTES = 32 * 1024;
-    private static final int SECURE_BYTES = 96 * 1024;
-
     /** The head of an ordinary request, and a handshake of TLS, are paid for with the connection. */
     private static final int PREPAID_BYTES = 8 * 1024;
+
+    /** Longer heads would also cost the parser more time than probes can wait. */
+    private static final int HEAD_MAX_BYTES = 64 * 1024;
 
     private final ClientBudget budget;
     private final ClientBudget.Account connection;
     private final ClientBudget.Account received;
-    private final boolean isForProbes;
+    private final Occupancy port;
+    private final Runnable cutOff;
     private boolean isAnswering;
     private long lastBytes;
 
-    private ConnectionRoom(
-            final ClientBudget budget, final ClientBudget.Account connection, final boolean isForProbes) {
+    ConnectionRoom(
+            final Occupancy port,
+            final ClientBudget budget,
+            final ClientBudget.Account connection,
+            final Runnable cutOff) {
+        this.port = port;
         this.budget = budget;
         this.connection = connection;
-        this.isForProbes = isForProbes;
+        this.cutOff = cutOff;
         received = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
-    }
-
-    /** Empty if there is no room for another connection. */
-    static Optional<ConnectionRoom> of(final ClientBudget budget, final boolean isSecure) {
-        final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP);
-        final int bytes = isSecure ? SECURE_BYTES : PLAIN_BYTES;
-        if (account.tryTake(bytes)) {
-            return Optional.of(new ConnectionRoom(budget, account, false));
-        }
-        if (account.tryTake(bytes, true)) {
-            return Optional.of(new ConnectionRoom(budget, account, true));
-        }
-        budget.onRefused("a connection of HTTP");
-        return Optional.empty();
-    }
-
-    /** Whether it has the room that is kept for probes and other small requests, and must give that back soon. */
-    boolean isForProbes() {
-        return isForProbes;
     }
 
     /** Counts bytes from the client. Throws if there is no room for them, which closes the connection. */
@@ -61,6 +46,9 @@ final class ConnectionRoom implements AutoCloseable {
             received.release(lastBytes);
         }
         lastBytes = 0;
+        if (!isAnswering && received.heldBytes() > HEAD_MAX_BYTES) {
+            throw new IllegalStateException("the head of a request must have at most " + HEAD_MAX_BYTES + " bytes");
+        }
         if (!received.tryTake(bytes.size())) {
             budget.onRefused("the head of a request");
             throw new IllegalStateException("the budget for clients has no room for this request");
@@ -72,16 +60,25 @@ final class ConnectionRoom implements AutoCloseable {
     /** The head of a request is complete. */
     synchronized void onRequest() {
         isAnswering = true;
+        port.onActive(this, false);
     }
 
     /** The request is answered. The bytes that came last may belong to the next one. */
-    synchronized void onResponse() {
+    synchronized void onResponse(final boolean isStream) {
+        port.onActive(this, isStream);
         isAnswering = false;
         received.release(received.heldBytes() - lastBytes);
     }
 
+    /** Closes the connection, to make room for another. */
+    void cutOff() {
+        close();
+        cutOff.run();
+    }
+
     @Override
     public void close() {
+        port.onClosed(this);
         connection.close();
         received.close();
     }

@@ -27,8 +27,6 @@ final class Connections {
 
     private static final String BEFORE_HANDSHAKE = "SSL_NULL_WITH_NULL_NULL";
 
-    private static final Duration PROBE_PATIENCE = Duration.ofSeconds(2);
-
     private Connections() {}
 
     /** Closes {@code engine} if its peer never ends the handshake or never says goodbye; Pekko would wait for both. */
@@ -66,7 +64,7 @@ final class Connections {
             final AtomicBoolean isAnswering = new AtomicBoolean();
             return Flow.<HttpRequest>create()
                     .map(Optional::of)
-                    .keepAlive(room.isForProbes() ? PROBE_PATIENCE : patience, Optional::empty)
+                    .keepAlive(patience, Optional::empty)
                     .takeWhile(request -> request.isPresent() || isAnswering.get())
                     .filter(Optional::isPresent)
                     .mapAsync(1, request -> {
@@ -76,14 +74,13 @@ final class Connections {
                                 .thenApply(response -> buffers.adaptTo(request.orElseThrow(), response));
                     })
                     .map(response -> {
-                        room.onResponse();
+
                         // A stream may last, and is the last response on its connection.
                         final boolean isStream =
                                 response.entity().getContentLengthOption().isEmpty();
                         isAnswering.set(isStream || response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
-                        return isStream || room.isForProbes()
-                                ? response.addHeader(Connection.create("close"))
-                                : response;
+                        room.onResponse(isStream);
+                        return isStream ? response.addHeader(Connection.create("close")) : response;
                     });
         });
     }

@@ -51,10 +51,13 @@ import scala.concurrent.duration.FiniteDuration;
  */
 final class Port {
 
+    /** Connections that were cut off and have not ended yet. */
+    private static final int CLOSING_MAX = 256;
+
     private final ActorSystem<?> system;
     private final ServerSettings settings;
     private final Optional<Supplier<SSLEngine>> tls;
-    private final ClientBudget budget;
+    private final Occupancy occupancy;
     private final Duration patience;
     private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
     private final SendBuffers buffers = new SendBuffers();
@@ -73,9 +76,10 @@ final class Port {
             final Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         this.system = system;
         this.tls = tls;
-        this.budget = budget;
+
         this.handler = handler;
         settings = ServerSettings.apply(config);
+        occupancy = new Occupancy(budget, tls.isPresent(), settings.maxConnections());
         patience = config.getDuration("totemic.management.request-patience");
         final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
         settings.getSocketOptions().forEach(options::add);
@@ -84,7 +88,7 @@ final class Port {
                 : Optional.empty();
         final Pair<CompletionStage<Tcp.ServerBinding>, CompletionStage<Done>> running = Tcp.get(system)
                 .bind(address.getHostString(), address.getPort(), settings.backlog(), options, false, idle)
-                .mapAsyncUnordered(settings.maxConnections(), this::serve)
+                .mapAsyncUnordered(settings.maxConnections() + CLOSING_MAX, this::serve)
                 .toMat(Sink.ignore(), Keep.both())
                 .run(system);
         binding = running.first();
@@ -98,7 +102,9 @@ final class Port {
 
     /** Completes when the connection has ended, however it ends. */
     private CompletionStage<Done> serve(final Tcp.IncomingConnection connection) {
-        final Optional<ConnectionRoom> admitted = ConnectionRoom.of(budget, tls.isPresent());
+        final SharedKillSwitch displaced = KillSwitches.shared("totemic-connection");
+        final Optional<ConnectionRoom> admitted = occupancy.admit(
+                () -> displaced.abort(new IllegalStateException("the connection has given way to another")));
         if (admitted.isEmpty()) {
             connection.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
             return CompletableFuture.completedFuture(Done.getInstance());
@@ -112,6 +118,7 @@ final class Port {
                 .map(room::onReceived)
                 .via(http)
                 .via(cutOff.flow())
+                .via(displaced.flow())
                 .watchTermination(Keep.right())
                 // As in Pekko's binding: a failure reaches the end of the stream before its cancellation does.
                 .addAttributes(

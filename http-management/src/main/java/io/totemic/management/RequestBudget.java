@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,6 +43,8 @@ final class RequestBudget extends AllDirectives {
     /** A response up to this length, such as status or metrics, may use the room for small requests. */
     private static final int SMALL_BYTES = 128 * 1024;
 
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int IN_LINE_MAX = 16;
     private static final int BODY_BYTES = 128 * 1024;
     private static final int LISTENER_BYTES = 24 * 1024;
     private static final int DOWNLOAD_BYTES = 1024 * 1024;
@@ -58,6 +61,7 @@ final class RequestBudget extends AllDirectives {
     private final ActorSystem<?> system;
     private final ClientBudget budget;
     private final Semaphore downloads = new Semaphore(DOWNLOADS_MAX);
+    private final Semaphore line = new Semaphore(IN_LINE_MAX);
     private CompletionStage<?> lastTurn = CompletableFuture.completedFuture(null);
 
     RequestBudget(final ActorSystem<?> system, final ClientBudget budget) {
@@ -153,13 +157,30 @@ final class RequestBudget extends AllDirectives {
 
     /** For a route whose response takes many times its length while it is made: one is made at a time. */
     Route inTurn(final Route route) {
+        final AtomicLong refusedAtNs = new AtomicLong(System.nanoTime() - RETRY_NS);
+        final Route counted = mapResponse(
+                response -> {
+                    final HttpResponse sent = counted(response);
+                    if (!sent.status().equals(response.status())) {
+                        refusedAtNs.set(System.nanoTime());
+                    }
+                    return sent;
+                },
+                () -> route);
         return extractRequest(request -> {
+            if (!line.tryAcquire()) {
+                return complete(refusal("more than " + IN_LINE_MAX + " lists at once"));
+            }
             final CompletableFuture<Boolean> over = new CompletableFuture<>();
-            final CompletionStage<?> before = nextTurn(over);
+            final CompletionStage<?> before = nextTurn(over.thenRun(line::release));
             return onSuccess(before, any -> {
                 over.completeOnTimeout(true, TURN_S, TimeUnit.SECONDS);
                 return mapRouteResultFuture(
-                        result -> result.whenComplete((answer, failure) -> over.complete(true)), () -> route);
+                        result -> result.whenComplete((answer, failure) -> over.complete(true)),
+                        // Making long responses only to refuse them would keep the node busy.
+                        () -> System.nanoTime() - refusedAtNs.get() < RETRY_NS
+                                ? complete(refusal("another list"))
+                                : counted);
             });
         });
     }

@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.totemic.journal.ClientBudget;
 import io.totemic.management.access.AccessSettings;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +27,14 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /** A server with a budget of 8 MiB, of which HTTP may have half, and clients that want more. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 @Timeout(60)
 final class HttpBudgetTest {
 
@@ -91,9 +95,9 @@ final class HttpBudgetTest {
     @Test
     void shouldCloseConnectionsWhoseUnfinishedHeadsDoNotFit() throws Exception {
         final long before = budget.usage().refusals();
-        final String head = "GET /alive HTTP/1.1\r\n" + ("X: " + "x".repeat(8000) + "\r\n").repeat(60);
+        final String head = "GET /alive HTTP/1.1\r\n" + ("X: " + "x".repeat(8000) + "\r\n").repeat(7);
         int closed = 0;
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < 80; i++) {
             try {
                 open().getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
             } catch (final IOException cutOff) {
@@ -106,6 +110,31 @@ final class HttpBudgetTest {
 
         assertThat(budget.usage().usedBytes()).isLessThanOrEqualTo(4 * MIB + MIB / 2);
         assertThat(status("/alive")).isEqualTo(200);
+    }
+
+    @Test
+    void shouldCloseAConnectionWhoseHeadIsTooLong() {
+        final String head = "GET /alive HTTP/1.1\r\n" + ("X: " + "x".repeat(8000) + "\r\n").repeat(60);
+
+        assertThatIOException()
+                .isThrownBy(() -> {
+                    final Socket socket = open();
+                    socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+                    socket.getInputStream().skipNBytes(1);
+                })
+                .isNotInstanceOf(SocketTimeoutException.class);
+    }
+
+    @Test
+    void shouldCloseTheOldestQuietConnectionForAProbe() throws Exception {
+        for (int i = 0; i < 200; i++) {
+            open();
+        }
+
+        assertThat(status("/alive")).isEqualTo(200);
+        assertThatIOException()
+                .isThrownBy(() -> sockets.get(0).getInputStream().skipNBytes(1))
+                .isNotInstanceOf(SocketTimeoutException.class);
     }
 
     @Test

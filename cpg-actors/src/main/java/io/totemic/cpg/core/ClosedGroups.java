@@ -239,8 +239,8 @@ public final class ClosedGroups {
             return;
         }
         local.lag = lag;
-        pauses.set(local.group, member, lag != Lag.NONE);
-        if (local.isLagAnnounced != (lag != Lag.NONE)) {
+        pauses.set(local.group, member, lag);
+        if (local.isLagAnnounced || lag != Lag.NONE) {
             announceLag(local, out);
         }
         backlog.onLag(locals.all(), out);
@@ -252,7 +252,7 @@ public final class ClosedGroups {
         final boolean isBehind = local.lag != Lag.NONE;
         if (!isBehind || (configuration != null && configuration.capabilities().has(Capability.PAUSED_GROUPS))) {
             local.isLagAnnounced = isBehind;
-            outbox.submit(Guarantee.AGREED, CpgMessage.lag(local.member.number(), isBehind), out);
+            outbox.submit(Guarantee.AGREED, CpgMessage.lag(local.member.number(), local.lag), out);
         }
     }
 
@@ -362,8 +362,8 @@ public final class ClosedGroups {
     public void onSynchronised(
             final ServiceEvent.Synchronised synchronised, final long nowNs, final Effects<CpgEffect> out) {
         routes.forget();
-        isSynchronised = true;
         turns.clear();
+        isSynchronised = true;
         outbox.tear(locals.all(), out);
         assembly.tear(sender -> true);
         final RegularConfiguration ring = synchronised.configuration();
@@ -403,7 +403,7 @@ public final class ClosedGroups {
         }
         for (final LocalMember local : locals.all()) {
             if (local.lag != Lag.NONE) {
-                pauses.set(local.group, local.member, true);
+                pauses.set(local.group, local.member, local.lag);
                 announceLag(local, out);
             }
         }
@@ -442,16 +442,16 @@ public final class ClosedGroups {
             switch (content.function()) {
                 case CpgMessage.CHUNK -> onChunk(message, route, content, nowNs, out);
                 case CpgMessage.JOIN -> onJoinDelivered(route.sender(), content.group(), nowNs, out);
-                case CpgMessage.LAG -> onLagDelivered(route, content.isBehind(), out);
+                case CpgMessage.LAG -> onLagDelivered(route, content.lag(), out);
                 default -> onLeaveDelivered(route.sender(), content.reason(), nowNs, out);
             }
         }
     }
 
-    private void onLagDelivered(final Routes.Route route, final boolean isBehind, final Effects<CpgEffect> out) {
+    private void onLagDelivered(final Routes.Route route, final Lag lag, final Effects<CpgEffect> out) {
         // Of its own members, this node has later news.
         if (route.group() != null && !route.sender().node().equals(self)) {
-            pauses.set(route.group(), route.sender(), isBehind);
+            pauses.set(route.group(), route.sender(), lag);
             outbox.resume(out);
         }
     }
@@ -598,7 +598,7 @@ public final class ClosedGroups {
         if (change != null) {
             announce(change, nowNs, out);
             if (member.isProcess()) {
-                pauses.set(change.group(), member, false);
+                pauses.set(change.group(), member, Lag.NONE);
                 turns.onEnded(change.group(), member, nowNs);
                 outbox.resume(out);
             }

@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * LEAVE      function u8 = 1, number u32, reason u8
  * MULTICAST  function u8 = 3, number u32, then the payload
  * CHUNK      function u8 = 6, number u32, chain u32, kind u8, total length u32 in the first chunk, part of the payload
- * LAG        function u8 = 7, number u32, 1 if the member is behind or 0 if it has caught up, u8
+ * LAG        function u8 = 7, number u32, u8: 0 caught up, 1 behind, 2 behind on a node with little room
  * join list  for each group with members on the node: length u8, group name, count u32, number u32 of each member
  * </pre>
  *
@@ -82,8 +82,14 @@ public record CpgMessage(int function, int number, byte[] content) {
     }
 
     /** A LAG. */
-    public static byte[] lag(final int number, final boolean isBehind) {
-        return encode(LAG, number, new byte[] {(byte) (isBehind ? 1 : 0)});
+    public static byte[] lag(final int number, final Lag lag) {
+        final int level =
+                switch (lag) {
+                    case NONE -> 0;
+                    case GROUP -> 1;
+                    case WHOLE_GROUP, RING -> 2;
+                };
+        return encode(LAG, number, new byte[] {(byte) level});
     }
 
     /** A MULTICAST; the payload is copied. */
@@ -188,9 +194,13 @@ public record CpgMessage(int function, int number, byte[] content) {
         return content[0] == ChangeReason.PROCDOWN.number() ? ChangeReason.PROCDOWN : ChangeReason.LEAVE;
     }
 
-    /** Whether the member of a LAG is behind. */
-    boolean isBehind() {
-        return content[0] != 0;
+    /** How far the member of a LAG is behind. */
+    Lag lag() {
+        return switch (content[0]) {
+            case 0 -> Lag.NONE;
+            case 1 -> Lag.GROUP;
+            default -> Lag.WHOLE_GROUP;
+        };
     }
 
     private static boolean isChunkSane(final byte[] bytes, final int offset, final int chunkBytes) {

@@ -8,8 +8,10 @@ package io.totemic.cpg.core;
 public enum Lag {
     /** Nobody waits. */
     NONE,
-    /** The senders of its group wait, on all nodes. */
+    /** The senders of its group wait, on all nodes, unless they are behind themselves. */
     GROUP,
+    /** Its node has little room, so these begin no new message either. */
+    WHOLE_GROUP,
     /** Its node has no room for more, so the whole ring waits. */
     RING
 }

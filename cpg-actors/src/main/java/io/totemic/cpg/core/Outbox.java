@@ -131,7 +131,7 @@ final class Outbox {
     }
 
     void submitChunks(final LocalMember local, final Effects<CpgEffect> out) {
-        if (pauses.holds(local) || backlog.isOutOfRoom() || (local.large.isRestarted() && turns.holds(local))) {
+        if (pauses.holdsChunks(local) || backlog.isOutOfRoom() || (local.large.isRestarted() && turns.holds(local))) {
             return;
         }
         while (local.large.hasNext(CHUNKS_WINDOW_BYTES)

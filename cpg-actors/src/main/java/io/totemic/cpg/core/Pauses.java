@@ -6,9 +6,7 @@ package io.totemic.cpg.core;
 
 import io.totemic.protocol.group.GroupMember;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The members, on any node, that are behind, and whose groups are paused until they have caught up. A pause only delays
@@ -18,14 +16,14 @@ import java.util.Set;
  */
 final class Pauses {
 
-    private final Map<String, Set<GroupMember>> behind = new HashMap<>();
+    private final Map<String, Map<GroupMember, Lag>> behind = new HashMap<>();
 
-    /** The member is behind, or no longer. */
-    void set(final String group, final GroupMember member, final boolean isBehind) {
-        if (isBehind) {
-            behind.computeIfAbsent(group, paused -> new HashSet<>()).add(member);
+    /** How far the member is behind now. */
+    void set(final String group, final GroupMember member, final Lag lag) {
+        if (lag != Lag.NONE) {
+            behind.computeIfAbsent(group, paused -> new HashMap<>()).put(member, lag);
         } else if (behind.containsKey(group)
-                && behind.get(group).remove(member)
+                && behind.get(group).remove(member) != null
                 && behind.get(group).isEmpty()) {
             behind.remove(group);
         }
@@ -39,11 +37,22 @@ final class Pauses {
     }
 
     /**
-     * Whether the messages of {@code sender} wait. One that is behind itself may send: it may be a program that reads
-     * only after it has sent.
+     * Whether the rest of a large message of {@code sender} waits. One that is behind itself goes on: it may be a
+     * program that reads only after it has sent.
      */
+    boolean holdsChunks(final LocalMember sender) {
+        return sender.lag == Lag.NONE && isPaused(sender.group);
+    }
+
+    /** Whether new messages of {@code sender} wait. */
     boolean holds(final LocalMember sender) {
-        return !behind.isEmpty() && sender.lag == Lag.NONE && isPaused(sender.group);
+        if (behind.isEmpty() || !isPaused(sender.group)) {
+            return false;
+        }
+        return sender.lag == Lag.NONE
+                || behind.get(sender.group).entrySet().stream()
+                        .anyMatch(other ->
+                                other.getValue() != Lag.GROUP && !other.getKey().equals(sender.member));
     }
 
     boolean isPaused(final String group) {

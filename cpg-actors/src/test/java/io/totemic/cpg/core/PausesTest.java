@@ -31,11 +31,11 @@ final class PausesTest {
     void shouldHoldBackOnlyTheGroupOfARemoteMemberUntilItHasCaughtUp() {
         final GroupMember elsewhere = driver.join("h", 0);
         driver.joinOther(REMOTE, "g");
-        driver.deliver(OTHER, CpgMessage.lag(REMOTE, true));
+        driver.deliver(OTHER, CpgMessage.lag(REMOTE, Lag.GROUP));
 
         assertThat(isAccepted(sender)).isFalse();
         assertThat(isAccepted(elsewhere)).isTrue();
-        driver.deliver(OTHER, CpgMessage.lag(REMOTE, false));
+        driver.deliver(OTHER, CpgMessage.lag(REMOTE, Lag.NONE));
 
         assertThat(driver.received()).endsWith("1/1 flow control");
         assertThat(isAccepted(sender)).isTrue();
@@ -44,12 +44,12 @@ final class PausesTest {
     @Test
     void shouldEndAPauseWhenTheMemberLeavesOrItsNodeIsLost() {
         driver.joinOther(REMOTE, "g");
-        driver.deliver(OTHER, CpgMessage.lag(REMOTE, true));
+        driver.deliver(OTHER, CpgMessage.lag(REMOTE, Lag.GROUP));
         driver.deliver(OTHER, CpgMessage.leave(REMOTE, ChangeReason.PROCDOWN));
         assertThat(isAccepted(sender)).isTrue();
 
         driver.joinOther(REMOTE, "g");
-        driver.deliver(OTHER, CpgMessage.lag(REMOTE, true));
+        driver.deliver(OTHER, CpgMessage.lag(REMOTE, Lag.GROUP));
         driver.synchronise(new RingId(SELF, 8), NodeSet.of(SELF), QuorumVerdict.State.QUORATE);
         assertThat(isAccepted(sender)).isTrue();
     }
@@ -63,6 +63,18 @@ final class PausesTest {
     }
 
     @Test
+    void shouldHoldBackEvenThatMemberForAnotherWhoseNodeHasLittleRoom() {
+        driver.joinOther(REMOTE, "g");
+        driver.lag(program, Lag.WHOLE_GROUP);
+        driver.deliver(OTHER, CpgMessage.lag(REMOTE, Lag.GROUP));
+        assertThat(isAccepted(program)).isTrue();
+
+        driver.deliver(OTHER, CpgMessage.lag(REMOTE, Lag.WHOLE_GROUP));
+
+        assertThat(isAccepted(program)).isFalse();
+    }
+
+    @Test
     void shouldTellOnlyRingsThatUnderstandItAndTellEachAgain() {
         driver.lag(program, Lag.GROUP);
         assertThat(driver.submitted).isEmpty();
@@ -73,8 +85,8 @@ final class PausesTest {
         driver.lag(program, Lag.NONE);
 
         assertThat(driver.submitted)
-                .extracting(bytes -> CpgMessage.decode(bytes).isBehind())
-                .containsExactly(true, true, false);
+                .extracting(bytes -> CpgMessage.decode(bytes).lag())
+                .containsExactly(Lag.GROUP, Lag.GROUP, Lag.NONE);
     }
 
     @Test

@@ -191,9 +191,9 @@ final class ClientChannel {
         return !isBroken && (owedSignals > 0 || !waiting.isEmpty());
     }
 
-    /** Number of events that were written to the ring so far. */
-    long receivedEvents() {
-        return receivedEvents;
+    /** A number that changes when the client reads, even too little to make room for the next event. */
+    long progress() {
+        return (receivedEvents << Integer.SIZE) + rings.events().ring().readerIndex();
     }
 
     /** Size of the events that wait until the client has read earlier ones, in bytes. */

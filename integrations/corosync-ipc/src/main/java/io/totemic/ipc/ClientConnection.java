@@ -52,7 +52,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     private boolean isAnswerDue;
     private boolean isFlushComing;
     private int flushDelayMs = 1;
-    private long receivedEvents;
+    private long progress;
 
     /** When the client last read an event, or had none waiting. */
     private long lastReadNs = System.nanoTime();
@@ -177,8 +177,8 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
 
     private void flush() {
         final boolean isLeft = channel.flush();
-        if (!isLeft || channel.receivedEvents() != receivedEvents) {
-            receivedEvents = channel.receivedEvents();
+        if (!isLeft || channel.progress() != progress) {
+            progress = channel.progress();
             flushDelayMs = 1;
             lastReadNs = System.nanoTime();
             holdingBackSinceNs = lastReadNs;

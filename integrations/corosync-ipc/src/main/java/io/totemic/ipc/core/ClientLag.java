@@ -38,8 +38,10 @@ public final class ClientLag {
         final boolean isOutOfRoom = room == Room.NONE || (room == Room.SCARCE && before == Lag.RING);
         if (waitingBytes >= RING_BYTES / (before == Lag.RING ? 2 : 1) || (isOutOfRoom && waitingBytes > 0)) {
             lag = Lag.RING;
+        } else if (waitingBytes >= groupBytes(room) / (before == Lag.NONE ? 1 : 2)) {
+            lag = room == Room.AMPLE ? Lag.GROUP : Lag.WHOLE_GROUP;
         } else {
-            lag = waitingBytes >= groupBytes(room) / (before == Lag.NONE ? 1 : 2) ? Lag.GROUP : Lag.NONE;
+            lag = Lag.NONE;
         }
         return lag != before;
     }

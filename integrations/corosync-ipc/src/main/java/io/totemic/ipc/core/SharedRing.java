@@ -342,6 +342,11 @@ public final class SharedRing {
         }
     }
 
+    /** Where the reader was when {@link #write} last lacked room. It changes with each message that is read. */
+    public int readerIndex() {
+        return otherIndex;
+    }
+
     /** One word always remains free, so that a full ring differs from an empty one. */
     private int freeBytes() {
         return WORD * (index == otherIndex ? words - 1 : wrap(otherIndex - index - 1 + words));

@@ -27,7 +27,7 @@ final class ClientLagTest {
 
     @Test
     void shouldPauseItEarlyIfTheBudgetIsTight() {
-        assertThat(after(MIB, Room.TIGHT)).isEqualTo(Lag.GROUP);
+        assertThat(after(MIB, Room.TIGHT)).isEqualTo(Lag.WHOLE_GROUP);
         assertThat(lag.mustRead(MIB, Room.TIGHT)).isTrue();
     }
 

@@ -60,6 +60,35 @@ class SharedRingTest {
         assertThat(reader.next()).isEqualTo(SharedRing.NONE);
     }
 
+    @Test
+    void shouldReadAMessageAgainThatWasPutBack() {
+        write(new byte[] {1});
+        write(new byte[] {2});
+
+        assertThat(reader.next()).isOne();
+        reader.putBack();
+        reader.giveBack();
+
+        assertThat(header.getInt(4)).as("read index").isZero();
+        assertThat(read()).containsExactly(1);
+        assertThat(read()).containsExactly(2);
+    }
+
+    @Test
+    void shouldShowThatTheReaderMovesOnWhileALongMessageStillDoesNotFit() {
+        write(new byte[] {1});
+        write(new byte[DATA_BYTES / 2]);
+        final byte[] next = new byte[DATA_BYTES / 2];
+        assertThat(writer.write(next, next.length, null, 0, 0)).isFalse();
+        final int before = writer.readerIndex();
+
+        read();
+        reader.giveBack();
+
+        assertThat(writer.write(next, next.length, null, 0, 0)).isFalse();
+        assertThat(writer.readerIndex()).isNotEqualTo(before);
+    }
+
     /** libqb moves its write index, then marks the message as complete, and then counts it. */
     @Test
     void shouldNotTrustWhatItReadBeforeItWasCounted() {

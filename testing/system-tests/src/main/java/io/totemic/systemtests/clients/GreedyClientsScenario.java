@@ -13,6 +13,7 @@ import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
+import io.totemic.systemtests.harness.ScenarioFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class GreedyClientsScenario extends Scenario {
 
     private static final int NODES = 3;
     private static final int MIB = 1024 * 1024;
+    private static final int START_ATTEMPTS = 20;
     private static final int LONG_LIMIT_S = 170;
 
     /** As in the script {@code totemic}. */
@@ -118,9 +120,20 @@ public final class GreedyClientsScenario extends Scenario {
 
     /** Also loads the classes for metrics. */
     private void awaitClientsServed() throws InterruptedException {
-        for (final NodeProcess client : startModest(5)) {
-            client.await("DONE", 0);
+        long failures = 1;
+        for (int attempt = 0; failures > 0; attempt++) {
+            ScenarioFailure.unless(attempt < START_ATTEMPTS, "the nodes do not serve their clients");
+            failures = 0;
+            for (final NodeProcess client : startModest(4)) {
+                failures += resultOf(client).number(1);
+            }
         }
+    }
+
+    private static NodeProcess.Line resultOf(final NodeProcess client) throws InterruptedException {
+        final NodeProcess.Line done = client.await("DONE", 0);
+        client.kill();
+        return done;
     }
 
     private List<NodeProcess> startModest(final int forSeconds) {
@@ -170,6 +183,7 @@ public final class GreedyClientsScenario extends Scenario {
         for (final NodeProcess client : all) {
             results.add(client.await("DONE", 0).fields());
         }
+        all.forEach(NodeProcess::beginToKill);
         report().claim(
                         results.stream().distinct().count() == 1
                                 && results.get(0).subList(0, 2).equals(List.of(String.valueOf(senders.size()), "0")),
@@ -200,7 +214,7 @@ public final class GreedyClientsScenario extends Scenario {
             }
         }
         for (final NodeProcess client : modest) {
-            final NodeProcess.Line done = client.await("DONE", 0);
+            final NodeProcess.Line done = resultOf(client);
             final NodeProcess.Line budget = client.await("BUDGET", 0);
             report().claim(
                             done.number(0) > 0 && done.number(1) == 0 && done.number(2) < ROUND_LIMIT_MS,
@@ -252,6 +266,7 @@ public final class GreedyClientsScenario extends Scenario {
     /** Only the keys stay, which have a thirty-second of the budget. */
     private void claimAllIsReturned() throws InterruptedException {
         for (final NodeProcess client : startModest(12)) {
+            resultOf(client);
             final NodeProcess.Line budget = client.await("BUDGET", 0);
             report().claim(
                             budget.number(3) >= 0 && budget.number(3) < budget.number(1) / 32 + MIB / 2,

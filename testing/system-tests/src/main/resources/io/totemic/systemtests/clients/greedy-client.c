@@ -22,6 +22,8 @@
 
 #define SENDERS_MAX 64
 #define SOCKETS 150
+/* Fifty clients hold more than a port admits. */
+#define HTTP_SOCKETS 30
 
 /* What is needed of corosync/cmap.h, so that the library alone is enough. */
 #define CMAP_TRACK_MODIFY 2
@@ -53,7 +55,9 @@ static int is_running(void) {
 
 static int done(long first, long second, long third) {
     printf("@bench DONE %ld %ld %ld\n", first, second, third);
-    return 0;
+    fflush(stdout);
+    /* The scenario ends this process when it has read the line. */
+    return getchar() == EOF;
 }
 
 /* A message begins with its number. Each 4 KiB further on depends on the place and the sender. */
@@ -225,15 +229,15 @@ static int http(int port, const char *kind) {
     const char *path = !strcmp(kind, "listeners") ? "/cluster/events" : "/cluster/cmap";
     int length = sprintf(request, "GET %s HTTP/1.1\r\nHost: localhost\r\n", path);
     if (!strcmp(kind, "heads")) {
-        for (int i = 0; i < 60; i++) length += sprintf(request + length, "X-%d: %08000d\r\n", i, i);
+        for (int i = getpid() % 2 ? 53 : 0; i < 60; i++) length += sprintf(request + length, "X-%d: %08000d\r\n", i, i);
     } else if (!strcmp(kind, "bodies")) {
         length += sprintf(request + length, "Content-Length: 40000\r\n\r\n%039000d", 0);
     } else {
         length += sprintf(request + length, "Accept: text/event-stream, */*\r\n\r\n");
     }
     long opened = 0;
-    for (; is_running(); usleep(50000)) {
-        if (opened < SOCKETS / 3) {
+    for (; is_running(); usleep(400000)) {
+        if (opened < HTTP_SOCKETS) {
             send(open_http(port, 4096, 100), request, length, 0);
             opened++;
         }

@@ -1,0 +1,83 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import io.totemic.journal.ClientBudget;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The connections of one port. If there is no room for a new one, the one that has been quiet longest is closed, so
+ * that those who only hold connections cannot keep a probe out. Listeners and downloads have limits of their own, and
+ * stay. Safe from any thread.
+ */
+final class Occupancy {
+
+    private static final int PLAIN_BYTES = 32 * 1024;
+    private static final int SECURE_BYTES = 96 * 1024;
+
+    /** A connection that was active this recently gives way only when even the room for small requests is used up. */
+    private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ClientBudget budget;
+    private final int connectionBytes;
+    private final int connectionsMax;
+
+    /** Those that may be closed, with the time of their last request, from the oldest. */
+    private final Map<ConnectionRoom, Long> closable = new LinkedHashMap<>();
+
+    private final Set<ConnectionRoom> open = new HashSet<>();
+
+    Occupancy(final ClientBudget budget, final boolean isSecure, final int connectionsMax) {
+        this.budget = budget;
+        this.connectionsMax = connectionsMax;
+        connectionBytes = isSecure ? SECURE_BYTES : PLAIN_BYTES;
+    }
+
+    /** Room for a new connection, which {@code cutOff} closes; empty if there is none. */
+    synchronized Optional<ConnectionRoom> admit(final Runnable cutOff) {
+        final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP);
+        if (!tryTake(account, false, RECENT_NS) && !tryTake(account, true, 0)) {
+            budget.onRefused("a connection of HTTP");
+            return Optional.empty();
+        }
+        final ConnectionRoom room = new ConnectionRoom(this, budget, account, cutOff);
+        open.add(room);
+        closable.put(room, System.nanoTime());
+        return Optional.of(room);
+    }
+
+    private boolean tryTake(final ClientBudget.Account account, final boolean isSmall, final long quietNs) {
+        while (open.size() >= connectionsMax || !account.tryTake(connectionBytes, isSmall)) {
+            final Optional<ConnectionRoom> oldest = closable.entrySet().stream()
+                    .findFirst()
+                    .filter(first -> System.nanoTime() - first.getValue() >= quietNs)
+                    .map(Map.Entry::getKey);
+            if (oldest.isEmpty()) {
+                return false;
+            }
+            budget.onRefused("a quiet connection of HTTP");
+            oldest.get().cutOff();
+        }
+        return true;
+    }
+
+    /** A request has arrived, or has been answered; {@code isLasting} if with a stream. */
+    synchronized void onActive(final ConnectionRoom room, final boolean isLasting) {
+        if (closable.remove(room) != null && !isLasting) {
+            closable.put(room, System.nanoTime());
+        }
+    }
+
+    /** The connection has ended. */
+    synchronized void onClosed(final ConnectionRoom room) {
+        closable.remove(room);
+        open.remove(room);
+    }
+}
