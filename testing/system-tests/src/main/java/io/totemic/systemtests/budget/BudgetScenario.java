@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 public final class BudgetScenario extends Scenario {
     static final List<Integer> FIRST_NODES = List.of(1, 2, 3);
 
-    private static final int FOURTH = 4;
+    static final int FOURTH = 4;
     private static final long LIMIT_S = 300;
     private static final long LOOK_MS = 200;
     private static final double MEBIBYTE = 1024 * 1024;

@@ -29,6 +29,6 @@ interface Filler {
         return 0;
     }
 
-    /** Removes all entries, or releases the locks of this node. */
+    /** Removes all entries of every fourth map, or releases the locks of this node. */
     void empty();
 }

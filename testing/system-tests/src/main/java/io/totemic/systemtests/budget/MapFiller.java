@@ -140,6 +140,23 @@ final class MapFiller implements Filler {
 
     @Override
     public void empty() {
-        maps.forEach(map -> map.asMap().clear());
+        for (int i = 0; i < maps.size(); i++) {
+            if (i % BudgetScenario.FOURTH + 1 == self) {
+                clear(maps.get(i));
+            }
+        }
+    }
+
+    /** On a busy host, one call may not get through all entries within its timeout. */
+    private static void clear(final ReplicatedMap<String, byte[]> map) {
+        final int before = map.local().size();
+        try {
+            map.asMap().clear();
+        } catch (final NotDoneException unfinished) {
+            if (unfinished.reason() == Reason.FULL || map.local().size() >= before) {
+                throw unfinished;
+            }
+            clear(map);
+        }
     }
 }
