@@ -264,7 +264,8 @@ public final class RecordFile {
         final CRC32C checksum = new CRC32C();
         long offset = endOffset + RecordFormat.HEADER_BYTES;
         do {
-            final byte[] piece = content.takeUpTo(RecordFormat.PIECE_BYTES);
+            // A piece ends with its sector, so that a piece that was never written leaves a blank one.
+            final byte[] piece = content.takeUpTo(RecordFormat.PIECE_BYTES - (int) (offset % disk.sectorBytes()));
             checksum.update(piece);
             if (content.remainingBytes() == 0) {
                 file.write(endOffset, format.header(endOffset, length, checksum));

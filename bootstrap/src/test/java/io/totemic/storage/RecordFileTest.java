@@ -172,6 +172,25 @@ final class RecordFileTest {
     }
 
     @Test
+    void shouldCutOffALongRecordWhoseLastPieceWasNeverWritten() throws IOException {
+        final byte[] content = new byte[RecordFormat.PIECE_BYTES + 3];
+        Arrays.fill(content, (byte) 1);
+        final RecordFile file = file();
+        file.replace(List.of(bytes("label")));
+        final List<byte[]> afterEachPiece = new ArrayList<>();
+        file.onProgress(() -> assertThatCode(() -> afterEachPiece.add(onDisk())).doesNotThrowAnyException());
+        file.append(content);
+        file.close();
+        // The header of the record is written before its last piece.
+        final byte[] killed = afterEachPiece.get(0);
+        final int header = Arrays.mismatch(killed, afterEachPiece.get(1));
+        System.arraycopy(afterEachPiece.get(1), header, killed, header, RecordFormat.HEADER_BYTES);
+
+        assertThat(read(killed).condition()).isEqualTo(Condition.TORN);
+        assertThat(records).containsExactly("label");
+    }
+
+    @Test
     void shouldPassOnNoPieceOfALongRecordThatIsDamagedAtItsEnd() throws IOException {
         final RecordFile file = file();
         file.replace(List.of(bytes("label"), new byte[3 * RecordFormat.PIECE_BYTES]));
