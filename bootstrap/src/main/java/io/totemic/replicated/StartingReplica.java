@@ -85,13 +85,26 @@ final class StartingReplica<S, C, R> {
                     forgotten.complete(Done.getInstance());
                 }
             });
-            return turn == null
-                    ? forgotten
-                    : turn.submit(file -> {
-                                file.delete();
-                                return file;
-                            })
-                            .thenCompose(deleted -> forgotten);
+            return (turn == null ? deleteUnused(group) : delete(turn)).thenCompose(deleted -> forgotten);
+        }
+
+        /** A replica in memory may have been durable in an earlier release of the application. */
+        private CompletionStage<Done> deleteUnused(final String group) {
+            return replicas.files().names().thenCompose(names -> {
+                if (!names.contains(RecordFiles.nameOf(group))) {
+                    return CompletableFuture.completedFuture(Done.getInstance());
+                }
+                try (RecordFiles.Turn own = replicas.files().take(group)) {
+                    return delete(own);
+                }
+            });
+        }
+
+        private static CompletionStage<Done> delete(final RecordFiles.Turn of) {
+            return of.submit(file -> {
+                file.delete();
+                return Done.getInstance();
+            });
         }
 
         void close() {

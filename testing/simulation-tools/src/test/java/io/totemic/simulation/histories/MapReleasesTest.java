@@ -178,6 +178,18 @@ final class MapReleasesTest {
                 .isZero();
     }
 
+    @SimulatedTest(seeds = 1, from = 2)
+    void shouldEraseTheFileOfANodeThatNowHasItInMemory(final SimulatedCluster cluster) {
+        final ReplicatedMap<String, String> map = filled(cluster).get(0);
+        cluster.restart(3).awaitOneRing();
+        ReplicatedMap.open(cluster.totemic(3), "it", MapSettings.of(String.class, String.class));
+
+        cluster.runFor(SOON).await(map.destroy(), A_WHILE);
+
+        assertThat(cluster.await(cluster.totemic(3).replicas().files().names(), SOON))
+                .isEmpty();
+    }
+
     @SimulatedTest(seeds = 2)
     void shouldNotConfirmItsDestructionWhileADiskHangs(final SimulatedCluster cluster) {
         final List<ReplicatedMap<String, String>> maps = filled(cluster);
