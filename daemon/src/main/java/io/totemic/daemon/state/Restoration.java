@@ -64,7 +64,8 @@ final class Restoration {
                     (takenAtMs, label, snapshot) -> write(staging, takenAtMs, label, snapshot));
             // A node without a file for its ring sequence begins at the time of day.
             if (known.isEmpty() && ringSequenceAfter(backup) > StateDirectory.timeOfDayMs()) {
-                throw new IOException("the backup is ahead of this host's clock: set the clock, or give --node-id");
+                throw new IOException(
+                        "the rings of the old cluster were numbered ahead of the time of day: give --node-id");
             }
             scratch.commit(() -> install(staging, folder, known.isPresent() ? ringSequenceAfter(backup) : 0));
             return backup;
@@ -140,7 +141,8 @@ final class Restoration {
         try (lock) {
             requireNew(folder);
             final CheckedFile file = FileRingIdStore.fileOf(StateFiles.in(folder.directory()), folder.node());
-            if (file.read().map(ByteBuffer::getLong).orElse(0L) < ringSeq) {
+            // Without this file, the node takes the time of its start, which is later than now.
+            if (file.read().map(ByteBuffer::getLong).orElseGet(StateDirectory::timeOfDayMs) < ringSeq) {
                 file.write(content -> content.putLong(ringSeq));
             }
             Files.move(staging, folder.replicas(), StandardCopyOption.ATOMIC_MOVE);

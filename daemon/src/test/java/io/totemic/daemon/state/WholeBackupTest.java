@@ -115,6 +115,19 @@ final class WholeBackupTest {
     }
 
     @Test
+    void shouldLetANewNodeNumberItsRingsFromItsStart() throws IOException {
+        write("orders");
+        serve();
+        DataCommandTest.run(0, backUp);
+        final Path standby = file.resolveSibling("standby");
+
+        DataCommandTest.run(0, "restore " + file + " " + standby + " --node-id 7");
+
+        assertThat(standby.resolve("replicas_7")).isNotEmptyDirectory();
+        assertThat(standby.resolve("ringid_7")).doesNotExist();
+    }
+
+    @Test
     void shouldContinueAboveAllRevisionsAndTokensOfTheOldCluster() throws IOException {
         write("orders");
         serve();
