@@ -36,8 +36,8 @@ public record Backup(long takenAtMs, List<Backup.State> states) {
 
     static final long MAGIC = 0x544F_5445_4D42_414BL;
     static final int FORMAT = 1;
-    static final int PIECE_BYTES = 64 * 1024;
 
+    private static final int PIECE_BYTES = 64 * 1024;
     private static final int LABEL_FORMAT = 2;
     private static final int LABEL_BYTES_MAX = 4096;
 

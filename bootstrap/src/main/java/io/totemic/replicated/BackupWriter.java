@@ -18,6 +18,9 @@ import java.util.zip.CRC32C;
 @InternalApi
 public final class BackupWriter implements AutoCloseable {
 
+    /** Each piece passes through several threads of the server, which is slow on a busy host. */
+    private static final int PIECE_BYTES = 256 * 1024;
+
     private final List<Replicas.Exported> states;
     private final List<String> leftOut;
     private final CRC32C checksum = new CRC32C();
@@ -62,7 +65,7 @@ public final class BackupWriter implements AutoCloseable {
         }
         try {
             if (current.remainingBytes() > 0) {
-                return counted(current.takeUpTo(Backup.PIECE_BYTES));
+                return counted(current.takeUpTo(PIECE_BYTES));
             }
             if (begun > 0) {
                 states.get(begun - 1).state().close();

@@ -5,11 +5,8 @@
 package io.totemic.daemon.state;
 
 import io.totemic.replicated.Backup;
-import java.io.BufferedOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URLDecoder;
 import java.nio.channels.FileChannel;
@@ -22,8 +19,6 @@ import java.util.function.Consumer;
 
 /** Downloads a backup. An earlier one under its name is replaced only by one that is complete, checked and on disk. */
 final class BackupFetch {
-
-    private static final int BUFFER_BYTES = 64 * 1024;
 
     private BackupFetch() {}
 
@@ -41,11 +36,11 @@ final class BackupFetch {
                 FileChannel folder = FileChannel.open(file.getParent())) {
             final Path partial = scratch.add(() -> Files.createTempFile(file.getParent(), ".totemic-", ".partial"));
             final Backup backup;
-            try (FileOutputStream copy = new FileOutputStream(partial.toFile())) {
+            try (SyncedOutput copy = new SyncedOutput(partial)) {
                 final HttpURLConnection response = node.request("GET", mayBePartial ? "backup?partial=true" : "backup");
                 readHeaders(response, progress, warnings);
-                backup = download(response, new BufferedOutputStream(copy, BUFFER_BYTES), scratch, progress);
-                copy.getFD().sync();
+                backup = download(response, copy, scratch, progress);
+                copy.sync();
             }
             scratch.commit(() -> {
                 Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
@@ -70,16 +65,14 @@ final class BackupFetch {
     }
 
     private static Backup download(
-            final HttpURLConnection response, final OutputStream copy, final Scratch scratch, final Progress progress)
+            final HttpURLConnection response, final SyncedOutput copy, final Scratch scratch, final Progress progress)
             throws IOException {
         try (InputStream body = new WatchedStream(response.getInputStream(), (bytes, offset, length) -> {
             scratch.check();
             copy.write(bytes, offset, length);
             progress.add(length);
         })) {
-            final Backup backup = Backup.verify(body);
-            copy.flush();
-            return backup;
+            return Backup.verify(body);
         } catch (final IOException e) {
             scratch.check();
             throw new IOException(

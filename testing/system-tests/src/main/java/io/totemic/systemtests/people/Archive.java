@@ -12,6 +12,7 @@ import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.Snapshot;
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.CorosyncConf;
 import java.io.File;
@@ -118,10 +119,10 @@ public final class Archive {
 
     /** How many entries are whole, and at least as recent as the first so many writes have made them. */
     private long countIntact(final long writes) {
+        final Snapshot<Integer, byte[]> restored =
+                map.read().toCompletableFuture().join();
         return IntStream.range(0, entries)
-                .filter(key -> map.get(key)
-                        .toCompletableFuture()
-                        .join()
+                .filter(key -> restored.get(key)
                         .filter(entry -> {
                             final long number = ByteBuffer.wrap(entry.value()).getLong();
                             return number % entries == key
