@@ -71,7 +71,8 @@ final class Connections {
                         isAnswering.set(true);
                         room.onRequest();
                         return handler.apply(request.orElseThrow())
-                                .thenApply(response -> buffers.adaptTo(request.orElseThrow(), response));
+                                .thenApplyAsync(
+                                        response -> buffers.adaptTo(request.orElseThrow(), response), Runnable::run);
                     })
                     .map(response -> {
 

@@ -58,8 +58,10 @@ final class HealthRoutes extends AllDirectives {
 
     private Route answer(
             final CompletionStage<CheckResult> checked, final BiFunction<ClusterView, String, HttpResponse> answer) {
-        return completeWithFuture(checked.handle((result, thrown) ->
-                        thrown == null ? result.failure().orElse("") : String.valueOf(thrown.getMessage()))
+        return completeWithFuture(checked.handleAsync(
+                        (result, thrown) ->
+                                thrown == null ? result.failure().orElse("") : String.valueOf(thrown.getMessage()),
+                        Runnable::run)
                 .thenCompose(failedCheck -> question.ask(view -> answer.apply(view, failedCheck))));
     }
 

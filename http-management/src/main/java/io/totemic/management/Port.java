@@ -19,8 +19,10 @@ import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.scaladsl.Http;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
 import org.apache.pekko.io.Inet;
@@ -60,6 +62,9 @@ final class Port {
     private final Occupancy occupancy;
     private final Duration patience;
     private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
+    /** Made once: a layer builds the tables of its parser, which all its connections share. */
+    private final BidiFlow<HttpResponse, ByteString, ByteString, HttpRequest, NotUsed> layers;
+
     private final SendBuffers buffers = new SendBuffers();
     private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-requests");
     private final SharedKillSwitch cutOff = KillSwitches.shared("totemic-connections");
@@ -79,6 +84,7 @@ final class Port {
 
         this.handler = handler;
         settings = ServerSettings.apply(config);
+        layers = httpLayer().atop(security());
         occupancy = new Occupancy(budget, tls.isPresent(), settings.maxConnections());
         patience = config.getDuration("totemic.management.request-patience");
         final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
@@ -110,10 +116,12 @@ final class Port {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         final ConnectionRoom room = admitted.get();
+        final RemoteAddress client = RemoteAddress.create(connection.remoteAddress());
         final Flow<ByteString, ByteString, NotUsed> http = Flow.<HttpRequest>create()
                 .via(noMoreRequests.flow())
+                .map(request -> request.addAttribute(AttributeKeys.remoteAddress, client))
                 .via(Connections.of(handler, buffers, patience, room))
-                .join(layerFor(connection).atop(security()));
+                .join(layers);
         final Flow<ByteString, ByteString, CompletionStage<Done>> all = Flow.<ByteString>create()
                 .map(room::onReceived)
                 .via(http)
@@ -124,14 +132,17 @@ final class Port {
                 .addAttributes(
                         Attributes.apply(new Attributes.CancellationStrategy(Attributes.cancellationStrategyAfterDelay(
                                 settings.streamCancellationDelay(), Attributes.cancellationStrategyFailStage()))));
-        return connection.handleWith(all, system).handle((done, failure) -> {
-            room.close();
-            return Done.getInstance();
-        });
+        return connection
+                .handleWith(all, system)
+                .handleAsync(
+                        (done, failure) -> {
+                            room.close();
+                            return Done.getInstance();
+                        },
+                        Runnable::run);
     }
 
-    private BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> layerFor(
-            final Tcp.IncomingConnection connection) {
+    private BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> httpLayer() {
         // The variant for Java cannot be told that the connection is secure.
         return BidiFlow.fromFlows(
                         Flow.<HttpResponse>create().map(org.apache.pekko.http.scaladsl.model.HttpResponse.class::cast),
@@ -139,10 +150,7 @@ final class Port {
                                 .map(HttpRequest.class::cast))
                 .atop(BidiFlow.fromGraph(Http.apply(system)
                         .serverLayer(
-                                settings,
-                                Option.apply(connection.remoteAddress()),
-                                system.classicSystem().log(),
-                                tls.isPresent())));
+                                settings, Option.empty(), system.classicSystem().log(), tls.isPresent())));
     }
 
     private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security() {

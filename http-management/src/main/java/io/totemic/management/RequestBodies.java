@@ -68,7 +68,7 @@ final class RequestBodies {
                             },
                             context.getMaterializer());
             return Directives.onSuccess(
-                    length.handle(RequestBodies::problemOf),
+                    length.handleAsync(RequestBodies::problemOf, Runnable::run),
                     problem -> problem.isEmpty()
                             ? next.apply(kept.toByteArray())
                             : Directives.complete(

@@ -77,8 +77,7 @@ final class RequestBudget extends AllDirectives {
                 return RequestBodies.refuse(refusal("the body of a request"));
             }
             return mapRouteResultFuture(
-                    result -> result.whenComplete((any, failure) -> account.close()),
-                    () -> mapResponse(this::counted, () -> route));
+                    result -> whenDone(result, account::close), () -> mapResponse(this::counted, () -> route));
         });
     }
 
@@ -137,11 +136,13 @@ final class RequestBudget extends AllDirectives {
                 return complete(refusal("a download"));
             }
             return mapRouteResultFuture(
-                    result -> result.whenComplete((any, failure) -> {
-                                if (failure != null) {
-                                    end.run();
-                                }
-                            })
+                    result -> result.whenCompleteAsync(
+                                    (any, failure) -> {
+                                        if (failure != null) {
+                                            end.run();
+                                        }
+                                    },
+                                    Runnable::run)
                             .thenApply(answer -> endingWith(answer, end)),
                     () -> route);
         });
@@ -176,7 +177,7 @@ final class RequestBudget extends AllDirectives {
             return onSuccess(before, any -> {
                 over.completeOnTimeout(true, TURN_S, TimeUnit.SECONDS);
                 return mapRouteResultFuture(
-                        result -> result.whenComplete((answer, failure) -> over.complete(true)),
+                        result -> whenDone(result, () -> over.complete(true)),
                         // Making long responses only to refuse them would keep the node busy.
                         () -> System.nanoTime() - refusedAtNs.get() < RETRY_NS
                                 ? complete(refusal("another list"))
@@ -196,9 +197,14 @@ final class RequestBudget extends AllDirectives {
         final var notBegun = system.scheduler().scheduleOnce(BEGINS_WITHIN, end, system.executionContext());
         return Flow.<ByteString>create().watchTermination((unused, ended) -> {
             notBegun.cancel();
-            ended.whenComplete((done, failure) -> end.run());
+            whenDone(ended, end);
             return unused;
         });
+    }
+
+    /** With an executor, because the stages of Pekko start a thread for each callback on a host with two cores. */
+    private static <T> CompletionStage<T> whenDone(final CompletionStage<T> stage, final Runnable action) {
+        return stage.whenCompleteAsync((value, failure) -> action.run(), Runnable::run);
     }
 
     private HttpResponse refusal(final String what) {

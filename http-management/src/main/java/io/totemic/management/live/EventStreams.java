@@ -88,7 +88,7 @@ public final class EventStreams {
                             .backpressureTimeout(patience)
                             .via(end.flow())
                             .watchTermination((ignored, ended) -> {
-                                ended.whenComplete((done, failure) -> listeners.decrementAndGet());
+                                ended.whenCompleteAsync((done, failure) -> listeners.decrementAndGet(), Runnable::run);
                                 return NotUsed.getInstance();
                             });
                 })
