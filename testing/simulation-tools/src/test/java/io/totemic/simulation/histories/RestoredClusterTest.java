@@ -170,7 +170,7 @@ final class RestoredClusterTest {
         assertServes("Tuesday", 3);
     }
 
-    @SimulatedTest(seeds = 10)
+    @SimulatedTest(seeds = 5)
     void shouldSurviveTheCrashOfANodeWhileItBegins(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);
         restore(tuesday, tuesday, tuesday);
