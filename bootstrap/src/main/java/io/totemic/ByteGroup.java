@@ -132,6 +132,12 @@ public final class ByteGroup {
         return result;
     }
 
+    /** See {@link Cpg.AbandonParts}. */
+    @InternalApi
+    public void abandonParts() {
+        cpg.tell(new Cpg.AbandonParts(self));
+    }
+
     /** Says how far the member is behind with events that it has acknowledged but still keeps. */
     @InternalApi
     public void lagging(final Lag lag) {

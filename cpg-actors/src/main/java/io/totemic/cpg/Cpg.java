@@ -119,6 +119,9 @@ public final class Cpg {
     public record MulticastPart(GroupMember member, Payload part, CompletableFuture<SendResult> result)
             implements Command {}
 
+    /** The member gives up the message that it was sending in parts, so that all nodes drop what they have of it. */
+    public record AbandonParts(GroupMember member) implements Command {}
+
     /** How far the member is behind has changed. */
     public record Lagging(GroupMember member, Lag lag) implements Command {}
 

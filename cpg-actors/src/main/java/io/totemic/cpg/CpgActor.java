@@ -116,6 +116,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     core.onPart(m.member(), m.part(), ticket, effects);
                     return applied();
                 })
+                .onMessage(Cpg.AbandonParts.class, m -> {
+                    core.onPartsAbandoned(m.member(), effects);
+                    return applied();
+                })
                 .onMessage(Cpg.Lagging.class, m -> {
                     core.onLag(m.member(), m.lag(), effects);
                     return applied();

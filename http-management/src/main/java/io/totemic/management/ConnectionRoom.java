@@ -60,12 +60,12 @@ final class ConnectionRoom implements AutoCloseable {
     /** The head of a request is complete. */
     synchronized void onRequest() {
         isAnswering = true;
-        port.onActive(this, false);
+        port.onRequest(this);
     }
 
     /** The request is answered. The bytes that came last may belong to the next one. */
     synchronized void onResponse(final boolean isStream) {
-        port.onActive(this, isStream);
+        port.onResponse(this, isStream);
         isAnswering = false;
         received.release(received.heldBytes() - lastBytes);
     }

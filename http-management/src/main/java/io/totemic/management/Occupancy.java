@@ -7,6 +7,7 @@ package io.totemic.management;
 import io.totemic.journal.ClientBudget;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +32,9 @@ final class Occupancy {
 
     /** Those that may be closed, with the time of their last request, from the oldest. */
     private final Map<ConnectionRoom, Long> closable = new LinkedHashMap<>();
+
+    /** Those whose request is being answered, from the oldest. They give way only when nothing else helps. */
+    private final Set<ConnectionRoom> answering = new LinkedHashSet<>();
 
     private final Set<ConnectionRoom> open = new HashSet<>();
 
@@ -58,7 +62,8 @@ final class Occupancy {
             final Optional<ConnectionRoom> oldest = closable.entrySet().stream()
                     .findFirst()
                     .filter(first -> System.nanoTime() - first.getValue() >= quietNs)
-                    .map(Map.Entry::getKey);
+                    .map(Map.Entry::getKey)
+                    .or(() -> answering.stream().findFirst().filter(first -> isSmall));
             if (oldest.isEmpty()) {
                 return false;
             }
@@ -68,9 +73,17 @@ final class Occupancy {
         return true;
     }
 
-    /** A request has arrived, or has been answered; {@code isLasting} if with a stream. */
-    synchronized void onActive(final ConnectionRoom room, final boolean isLasting) {
-        if (closable.remove(room) != null && !isLasting) {
+    /** A request has arrived. */
+    synchronized void onRequest(final ConnectionRoom room) {
+        if (closable.remove(room) != null) {
+            answering.add(room);
+        }
+    }
+
+    /** A request has been answered; {@code isLasting} if with a stream. */
+    synchronized void onResponse(final ConnectionRoom room, final boolean isLasting) {
+        final boolean wasAnswering = answering.remove(room);
+        if ((closable.remove(room) != null || wasAnswering) && !isLasting) {
             closable.put(room, System.nanoTime());
         }
     }
@@ -78,6 +91,7 @@ final class Occupancy {
     /** The connection has ended. */
     synchronized void onClosed(final ConnectionRoom room) {
         closable.remove(room);
+        answering.remove(room);
         open.remove(room);
     }
 }

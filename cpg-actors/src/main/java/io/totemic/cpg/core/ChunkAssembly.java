@@ -105,6 +105,10 @@ final class ChunkAssembly {
         restartedMessages += before - chains.size();
     }
 
+    boolean hasChainOf(final GroupMember sender) {
+        return chains.containsKey(sender);
+    }
+
     /** The sender has left. */
     void forget(final GroupMember sender) {
         chains.remove(sender);

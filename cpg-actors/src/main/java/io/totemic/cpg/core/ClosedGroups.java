@@ -232,6 +232,14 @@ public final class ClosedGroups {
         }
     }
 
+    /** The member will send no further part of its message. */
+    public void onPartsAbandoned(final GroupMember member, final Effects<CpgEffect> out) {
+        final LocalMember local = locals.find(member);
+        if (local != null) {
+            outbox.abandonParts(local, out);
+        }
+    }
+
     /** How far the member is behind has changed. */
     public void onLag(final GroupMember member, final Lag lag, final Effects<CpgEffect> out) {
         final LocalMember local = locals.find(member);
@@ -483,6 +491,8 @@ public final class ClosedGroups {
         if (added != null) {
             deliverChunk(message, route, added, nowNs, out);
             takeTurns(route, chunk, nowNs, out);
+        } else if (!assembly.hasChainOf(route.sender()) && turns.onEnded(route.group(), route.sender(), nowNs)) {
+            outbox.resume(out);
         }
         final LocalMember local = locals.find(route.sender());
         if (local == null) {

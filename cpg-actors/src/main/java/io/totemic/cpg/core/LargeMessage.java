@@ -7,6 +7,7 @@ package io.totemic.cpg.core;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A payload that is too large for one message, sent as a chain of chunks.
@@ -98,6 +99,13 @@ final class LargeMessage {
             return CpgMessage.firstChunk(number, chain, totalBytes, data);
         }
         return CpgMessage.chunk(number, chain, submittedBytes == totalBytes, data);
+    }
+
+    /** A chunk that does not fit into the chain, so that its receivers drop it; empty unless the chain is incomplete. */
+    Optional<byte[]> breakOff(final int number) {
+        return submittedBytes == 0 || submittedBytes == totalBytes
+                ? Optional.empty()
+                : Optional.of(CpgMessage.chunk(number, chain, submittedBytes + 1 < totalBytes, new byte[1]));
     }
 
     /** A chunk of this node was delivered; returns whether it was the last one of this message. */

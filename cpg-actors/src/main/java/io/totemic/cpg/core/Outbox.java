@@ -94,6 +94,7 @@ final class Outbox {
     /** Gives up the message that the member was sending in parts, if there is one. Nobody will receive it. */
     void abandonParts(final LocalMember local, final Effects<CpgEffect> out) {
         if (local.large != null && local.large.isInParts()) {
+            local.large.breakOff(local.member.number()).ifPresent(chunk -> submit(Guarantee.AGREED, chunk, out));
             local.large = null;
             answerPart(local, SendResult.TryAgain.INSTANCE, out);
         }

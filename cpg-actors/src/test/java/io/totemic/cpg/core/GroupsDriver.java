@@ -92,6 +92,11 @@ final class GroupsDriver implements CpgEffect.Handler {
         return ticket;
     }
 
+    void abandonParts(final GroupMember member) {
+        groups.onPartsAbandoned(member, out);
+        apply();
+    }
+
     void lag(final GroupMember member, final Lag lag) {
         groups.onLag(member, lag, out);
         apply();

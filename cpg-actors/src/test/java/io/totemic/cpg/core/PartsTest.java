@@ -105,6 +105,19 @@ final class PartsTest {
         assertThat(completed()).isZero();
     }
 
+    @Test
+    void shouldHaveAllNodesDropAMessageThatIsGivenUp() {
+        driver.join("g", 0);
+        driver.sendPart(program, message, 0, PART);
+        driver.deliverAll();
+
+        driver.abandonParts(program);
+        driver.deliverAll();
+
+        assertThat(driver.groups.counters().brokenChains()).isOne();
+        assertThat(completed()).isZero();
+    }
+
     /** libcpg would write beyond its buffer, or deliver what it has not filled. */
     @Test
     void shouldPassOnNoPartThatDoesNotFitItsMessage() {

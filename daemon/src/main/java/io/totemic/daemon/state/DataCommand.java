@@ -51,12 +51,12 @@ public final class DataCommand {
 
     @Command(name = "locks", description = "List the locks in use, with the nodes that hold them and wait.")
     int locks(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
-        return print(node, printer, "locks", "", "table key mode holders waiters since token isCurrent");
+        return print(node, printer, "locks", "", "table key mode holders waiters token isCurrent since");
     }
 
     @Command(name = "leaders", description = "List the leaders of elections and singletons.")
     int leaders(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
-        return print(node, printer, "leaders", "", "name kind leader candidates since token isCurrent");
+        return print(node, printer, "leaders", "", "name kind leader candidates token isCurrent since");
     }
 
     @Command(name = "entries", description = "List the entries of a map.")

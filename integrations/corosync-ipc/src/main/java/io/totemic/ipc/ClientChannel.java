@@ -89,6 +89,11 @@ final class ClientChannel {
         rings.requests().ring().putBack();
     }
 
+    /** The requests that wait in the client's memory. */
+    SharedRing requests() {
+        return rings.requests().ring();
+    }
+
     /** The budget of all clients. */
     ClientBudget budget() {
         return budget;

@@ -8,6 +8,7 @@ import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
 import io.totemic.cpg.PartListener;
 import io.totemic.cpg.core.Lag;
+import io.totemic.ipc.core.BlockedCall;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.ipc.core.ClientLag;
 import io.totemic.ipc.core.ClientMessage;
@@ -46,10 +47,17 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     private static final long ACKNOWLEDGED_BYTES = WINDOW_BYTES / 8;
 
     private static final String BUDGET_GROUP = "totemic.budget";
+    private static final String FILES_GROUP = "totemic.files";
 
     /** Beginnings of the names of groups whose members in the node would have to hold whatever a client sends. */
-    private static final List<String> OWN_GROUPS =
-            List.of(ClusterCommands.GROUP, BUDGET_GROUP, "totemic.map/", "totemic.lock/", "totemic.locks/");
+    private static final List<String> OWN_GROUPS = List.of(
+            ClusterCommands.GROUP,
+            BUDGET_GROUP,
+            FILES_GROUP,
+            "totemic.members",
+            "totemic.map/",
+            "totemic.lock/",
+            "totemic.locks/");
 
     /** About the memory that an element of an iterator needs. */
     private static final int NEXT_BYTES = 64;
@@ -74,6 +82,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     private final ZeroCopyBuffers buffers = new ZeroCopyBuffers(channel());
     private final CpgSends sends = new CpgSends(this, channel().budget());
     private final Iterators<Next> iterators = new Iterators<>(channel());
+    private final BlockedCall call = new BlockedCall(channel().requests());
     private ClientLag lag = new ClientLag();
 
     /** Null if the client is in no group. */
@@ -225,6 +234,9 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             default -> respond(CpgMessages.done(id, ClientError.NOT_SUPPORTED));
         }
         sends.onHandled();
+        if (id != CpgMessages.MULTICAST && behindSends == null) {
+            call.onOver();
+        }
     }
 
     // Joining and leaving.
@@ -299,6 +311,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
         receiving = null;
         lag = new ClientLag();
         sends.onLeft();
+        call.onOver();
     }
 
     // Messages of the client.
@@ -338,6 +351,13 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
         getContext()
                 .pipeToSelf(
                         group.multicastPart(part), (result, failure) -> new PassedOn(number, bytes, errorOf(result)));
+    }
+
+    @Override
+    public void abandonParts() {
+        if (group != null) {
+            group.abandonParts();
+        }
     }
 
     /** Corosync answers INTERRUPT if a join tears a message. More programs know what to do about TRY_AGAIN. */
@@ -389,7 +409,8 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             receiving.consumed(takenBytes);
             takenBytes = 0;
         }
-        if (lag.update(channel().unpaidBytes(), room())) {
+        final boolean isExcused = call.update(unreadNs(), behindSends != null) && room() != ClientLag.Room.NONE;
+        if (lag.update(isExcused ? 0 : channel().unpaidBytes(), room())) {
             receiving.lagging(lag.lag());
             // It may have been waiting to send.
             serveSoon();
@@ -499,6 +520,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
         final TreeMap<String, List<GroupMember>> others = new TreeMap<>(groups);
         others.remove(ClusterCommands.GROUP);
         others.remove(BUDGET_GROUP);
+        others.remove(FILES_GROUP);
         return others;
     }
 

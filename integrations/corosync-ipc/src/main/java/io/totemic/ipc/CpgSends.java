@@ -51,6 +51,9 @@ final class CpgSends implements AutoCloseable {
         /** Passes a part on; the result is given to {@link CpgSends#onPassedOn} with that number. */
         void passOn(Payload part, long number);
 
+        /** No further part of the message that was being passed on will follow. */
+        void abandonParts();
+
         /** Responds to a part. */
         void answerPart(ClientError error);
     }
@@ -289,6 +292,8 @@ final class CpgSends implements AutoCloseable {
     private void abandon(final ClientError answer) {
         if (arriving != null && arriving.kept() != null) {
             account.release(arriving.wholeBytes());
+        } else if (arriving != null && !arriving.isComplete()) {
+            sender.abandonParts();
         }
         arriving = null;
         abandoned = answer;

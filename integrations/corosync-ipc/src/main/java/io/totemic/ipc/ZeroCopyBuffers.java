@@ -55,11 +55,13 @@ final class ZeroCopyBuffers implements AutoCloseable {
         try {
             final SharedFile file = SharedFile.adopt(Path.of(path), peer.uid());
             SCRATCH.get().putLong(0, ++lastHandle);
-            if (files.size() == BUFFERS_MAX
-                    || !file.write(HANDLE_OFFSET, SCRATCH.get(), 0, Long.BYTES)
-                    || !channel.tryHold(BUFFER_BYTES, "a zero-copy buffer")) {
+            if (files.size() == BUFFERS_MAX || !file.write(HANDLE_OFFSET, SCRATCH.get(), 0, Long.BYTES)) {
                 file.close();
                 return refuse(ClientError.NO_RESOURCES, "there is no room beside the " + files.size() + " that it has");
+            }
+            if (!channel.tryHold(BUFFER_BYTES, "a zero-copy buffer")) {
+                file.close();
+                return refuse(ClientError.NO_MEMORY, "the budget for clients has no room");
             }
             files.put(lastHandle, file);
             return ClientError.OK;

@@ -44,6 +44,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single node with a budget of 8 MiB, and clients that want more. */
 @Timeout(120)
@@ -187,6 +189,25 @@ final class ClientBudgetsTest {
         assertThat(send(member("deaf"), random(12 * MIB))).isEqualTo(NO_MEMORY);
 
         assertThat(budget.usage().refusals()).isGreaterThan(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {CpgMessages.LOCAL_NODE, CpgMessages.LEAVE, CpgMessages.FINALIZE})
+    void shouldAnswerACallThatStandsBehindMessagesOfAClientThatDoesNotRead(final int call) throws Exception {
+        final LocalClient sender = member("unread");
+        final UnsafeBuffer message = LocalClient.request(CpgMessages.MULTICAST, 40 + 200_000);
+        message.putInt(32, 200_000);
+        // The first ones come back into the client's own memory. Later ones wait when the node holds no more.
+        long before = -1;
+        for (int sent = 0; sent < 10 || budget.usage().usedBytes() > before; sent++) {
+            before = budget.usage().usedBytes();
+            sender.send(message.byteArray());
+            Thread.sleep(50);
+        }
+        sender.send(message.byteArray());
+
+        assertThat(sender.call(LocalClient.request(call, 168).byteArray()).getInt(16))
+                .isEqualTo(OK);
     }
 
     @Test

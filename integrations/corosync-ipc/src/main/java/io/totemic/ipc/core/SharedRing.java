@@ -219,6 +219,28 @@ public final class SharedRing {
         aheadBytes = 0;
     }
 
+    /** The number of messages that wait to be read. */
+    public int waiting() {
+        return counted + Math.max(0, readHeader(SEMAPHORE_OFFSET));
+    }
+
+    /** The first word of the last of so many waiting messages; negative if it cannot be read. Reads each header. */
+    public int firstWordOfLast(final int messages) {
+        int at = index;
+        for (int i = 1; i < Math.min(messages, words); i++) {
+            final int length = wordAt(at);
+            if (length < 0 || length > dataBytes - CHUNK_MARGIN_BYTES) {
+                return BROKEN;
+            }
+            at = wrap(at + wordsOf(length));
+        }
+        return messages == 0 ? NONE : wordAt(wrap(at + CHUNK_HEADER_BYTES / WORD));
+    }
+
+    private int wordAt(final int word) {
+        return data.read(word * WORD, scratch.number, 0, WORD) ? scratch.number.getInt(0, NATIVE) : BROKEN;
+    }
+
     /** A number in the header; -1 if the file is too short. */
     private int readHeader(final int offset) {
         // The kernel may copy less than an aligned long byte by byte, while the other process changes it.
