@@ -53,6 +53,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     private boolean isFlushComing;
     private int flushDelayMs = 1;
     private long progress;
+    private boolean wasLeft;
 
     /** When the client last read an event, or had none waiting. */
     private long lastReadNs = System.nanoTime();
@@ -177,7 +178,8 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
 
     private void flush() {
         final boolean isLeft = channel.flush();
-        if (!isLeft || channel.progress() != progress) {
+        // Nobody looks at a client while nothing waits for it, so its time begins when something does.
+        if (!isLeft || !wasLeft || channel.progress() != progress) {
             progress = channel.progress();
             flushDelayMs = 1;
             lastReadNs = System.nanoTime();
@@ -192,6 +194,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
                     channel.waitingEvents());
             channel.drop();
         }
+        wasLeft = isLeft;
         if (isOverflowing()) {
             channel.budget().onRefused("the events of a client");
             LOG.warn(
