@@ -59,6 +59,11 @@ public final class RingLog {
 
     private record Event(Kind kind, long atMs, String line) {
 
+        /** Whether it is the end of a process that a ring of these members has already left behind. */
+        boolean isEndOutside(final List<Integer> members) {
+            return line.contains(ENDED) && members.stream().noneMatch(member -> line.contains(ENDED + member + " "));
+        }
+
         List<Integer> members() {
             final String listed = line.substring(line.indexOf("]: ", line.indexOf(MEMBERS)) + 2);
             return Arrays.stream(listed.strip().split(" "))
@@ -138,7 +143,7 @@ public final class RingLog {
                 case MEMBERS -> members = event.members();
                 case PRIMARY -> isQuorate = true;
                 case NOT_PRIMARY -> isQuorate = false;
-                case LOST -> members = null;
+                case LOST -> members = members != null && event.isEndOutside(members) ? members : null;
             }
         }
         return members == null ? Optional.empty() : Optional.of(new Installed(ringId, members, isQuorate));
