@@ -46,7 +46,8 @@ final class MapLimit {
         if (bytes <= ownLimitBytes) {
             return new NotDone<>(Reason.FULL, budget.onBudgetFull(group));
         }
-        final String reason = "the map would have " + bytes + " bytes, its limit is " + ownLimitBytes;
+        final String reason = "the map would have " + bytes + " bytes, its limit is " + ownLimitBytes
+                + " (MapSettings.withLimitBytes)";
         budget.onStateFull(group, reason);
         return new NotDone<>(Reason.FULL, reason);
     }

@@ -72,7 +72,9 @@ public final class Backups {
                             reason -> lacking.add("it is not known which states the other nodes have: " + reason))
                     .ifPresent(all -> lacking.addAll(notOpen(all, reads.keySet(), open)));
             if (!lacking.isEmpty() && (!mayBePartial || states.isEmpty())) {
-                throw new IOException("the backup would be incomplete: " + summaryOf(lacking));
+                throw new IOException("the backup would be incomplete: " + summaryOf(lacking)
+                        + ". Ask a node that is ready and has all durable states open"
+                        + (states.isEmpty() ? "" : ", or allow a partial backup with --partial"));
             }
             isTaken = true;
             return new BackupWriter(takenAtMs, states, lacking);

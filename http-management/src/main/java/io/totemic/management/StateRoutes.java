@@ -132,7 +132,10 @@ final class StateRoutes extends AllDirectives {
             if (backup.stateCount() == 0) {
                 return JsonAnswers.error(StatusCodes.NOT_FOUND, "no durable state is open on this node");
             }
-            LOG.info("A backup of {} states was taken over HTTP by {}", backup.stateCount(), sender);
+            LOG.info(
+                    "The download of a backup of {} states begins, requested over HTTP by {}",
+                    backup.stateCount(),
+                    sender);
             return BackupDownload.of(backup);
         } catch (final IOException e) {
             return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, e.getMessage());

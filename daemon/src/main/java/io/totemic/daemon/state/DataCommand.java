@@ -14,8 +14,10 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -206,8 +208,19 @@ public final class DataCommand {
             work.run();
             return ExitStatus.OK;
         } catch (final IOException | UncheckedIOException | IllegalArgumentException failure) {
-            err().println("totemic data: " + (failure instanceof FileSystemException ? failure : failure.getMessage()));
+            err().println("totemic data: " + explain(failure));
             return ExitStatus.FAILED;
         }
+    }
+
+    /** The message of an exception of the file system is often just the path. */
+    private static String explain(final Exception failure) {
+        if (failure instanceof NoSuchFileException missing) {
+            return missing.getFile() + ": there is no such file or directory";
+        }
+        if (failure instanceof AccessDeniedException denied) {
+            return denied.getFile() + ": permission denied";
+        }
+        return failure instanceof FileSystemException ? failure.toString() : failure.getMessage();
     }
 }
