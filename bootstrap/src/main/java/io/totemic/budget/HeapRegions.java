@@ -9,7 +9,7 @@ import java.lang.management.ManagementFactory;
 
 /** The regions of this JVM's heap; see {@link io.totemic.budget.core.Padding}. */
 final class HeapRegions {
-    /** Their size; 0 unless the collector is G1. Looked up when the first long array is counted. */
+    /** Their size; 0 unless the collector is G1. Looked up when the first state is opened. */
     static final long BYTES = lookUp();
 
     private HeapRegions() {}

@@ -61,7 +61,7 @@ public final class StateBudget {
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
     private final TailShares<Account> tails = new TailShares<>();
     private final Credits<SendCredit> credits = new Credits<>();
-    private final CallPool calls = new CallPool(this::callBytesMax, this::bytesOf);
+    private final CallPool calls = new CallPool(this::callBytesMax, padding -> padding.bytes(regionBytes()));
     private final Alarm alarm = new Alarm();
     private volatile Runnable onNews = () -> {};
     private volatile long sendWindowBytes = UNLIMITED;
@@ -111,9 +111,18 @@ public final class StateBudget {
         onNews.run();
     }
 
-    /** The memory that this padding takes in the heap of this node. */
+    /** See {@link Ledger#bytesOf}. */
     public long bytesOf(final Padding padding) {
-        return hasOwnHeap && !padding.equals(Padding.NONE) ? padding.bytes(HeapRegions.BYTES) : 0;
+        if (padding.equals(Padding.NONE)) {
+            return 0;
+        }
+        synchronized (this) {
+            return ledger.bytesOf(padding);
+        }
+    }
+
+    private long regionBytes() {
+        return hasOwnHeap ? HeapRegions.BYTES : 0;
     }
 
     /** The use of the budget now. */
@@ -236,8 +245,10 @@ public final class StateBudget {
      */
     public Account open(
             final String group, final boolean isDurable, final int windowBytes, final Runnable onTailTooLong) {
+        final long regionBytes = regionBytes();
         final Account account;
         synchronized (this) {
+            ledger.onOwnRegions(regionBytes);
             final long share = Math.max(WINDOW_MIN_BYTES, ledger.ownBudget() / 8 / (accounts.size() + 1));
             account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), onTailTooLong);
             accounts.add(account);

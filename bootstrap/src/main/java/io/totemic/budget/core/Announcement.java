@@ -18,12 +18,14 @@ import java.util.TreeMap;
  * <pre>
  * number of budgets u16, and for each: node i32, bytes i64
  * number of states u16, and for each: length of its group's name u8, the name in UTF-8, bytes i64
+ * size of the regions of its heap i64, which may be missing
  * </pre>
  *
  * @param budgets the budget of the sender, and those that it has heard of
  * @param states the bytes that the large states on the sender need, by their groups
+ * @param regionBytes see {@link Padding#bytes}
  */
-public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Long> states) {
+public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Long> states, long regionBytes) {
     /** No list is longer. */
     static final int ENTRIES_MAX = 1_024;
 
@@ -40,7 +42,8 @@ public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Lo
         final ByteBuffer buffer = ByteBuffer.allocate(2 * Character.BYTES
                 + budgets.size() * (Integer.BYTES + Long.BYTES)
                 + states.size() * (1 + Long.BYTES)
-                + namesLength);
+                + namesLength
+                + Long.BYTES);
         buffer.putChar((char) budgets.size());
         budgets.forEach((node, bytes) -> buffer.putInt(node.value()).putLong(bytes));
         buffer.putChar((char) states.size());
@@ -48,16 +51,17 @@ public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Lo
             final byte[] name = group.getBytes(StandardCharsets.UTF_8);
             buffer.put((byte) name.length).put(name).putLong(bytes);
         });
-        return buffer.array();
+        return buffer.putLong(regionBytes).array();
     }
 
     /** Empty unless the bytes are an announcement. */
     public static Optional<Announcement> decode(final byte[] bytes) {
         final ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        final Announcement read = new Announcement(new TreeMap<>(), new TreeMap<>());
+        final SortedMap<NodeId, Long> budgets = new TreeMap<>();
+        final SortedMap<String, Long> states = new TreeMap<>();
         try {
             for (long left = within(buffer.getChar(), 0, ENTRIES_MAX); left > 0; left--) {
-                read.budgets.put(new NodeId(buffer.getInt()), within(buffer.getLong(), 1, BYTES_MAX));
+                budgets.put(new NodeId(buffer.getInt()), within(buffer.getLong(), 1, BYTES_MAX));
             }
             for (long left = within(buffer.getChar(), 0, ENTRIES_MAX); left > 0; left--) {
                 final byte[] name = new byte[Byte.toUnsignedInt(buffer.get())];
@@ -65,9 +69,10 @@ public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Lo
                 final String group = new String(name, StandardCharsets.UTF_8);
                 // A byte that is no UTF-8 has become three.
                 within(group.getBytes(StandardCharsets.UTF_8).length, 0, NAME_BYTES_MAX);
-                read.states.put(group, within(buffer.getLong(), 0, BYTES_MAX));
+                states.put(group, within(buffer.getLong(), 0, BYTES_MAX));
             }
-            return Optional.of(read);
+            final long regionBytes = buffer.hasRemaining() ? within(buffer.getLong(), 0, BYTES_MAX) : 0;
+            return Optional.of(new Announcement(budgets, states, regionBytes));
         } catch (final BufferUnderflowException | IllegalArgumentException e) {
             return Optional.empty();
         }

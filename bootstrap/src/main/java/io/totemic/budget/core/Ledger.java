@@ -52,6 +52,8 @@ public final class Ledger {
     private final TreeMap<NodeId, Long> otherBudgets = new TreeMap<>();
 
     private final Map<NodeId, SortedMap<String, Long>> heard = new HashMap<>();
+    private final Map<NodeId, Long> otherRegions = new HashMap<>();
+    private long ownRegionBytes;
     private long ownBudget;
     private long limitBytes;
     private long usedBytes;
@@ -75,6 +77,16 @@ public final class Ledger {
         ownBudget = bytes;
         isAnnouncementOwed = true;
         updateLimit();
+    }
+
+    /** The heap of this node has regions of this size; 0 if it has none. */
+    public void onOwnRegions(final long bytes) {
+        ownRegionBytes = bytes;
+    }
+
+    /** The memory that this padding takes on the member where it takes most. */
+    public long bytesOf(final Padding padding) {
+        return otherRegions.values().stream().map(padding::bytes).reduce(padding.bytes(ownRegionBytes), Math::max);
     }
 
     /** The budget of this node. */
@@ -149,6 +161,7 @@ public final class Ledger {
                 .filter(node -> !now.contains(node))
                 .forEach(node -> onStatesOf(node, new TreeMap<>()));
         heard.keySet().removeIf(node -> !now.contains(node));
+        otherRegions.keySet().removeIf(node -> !now.contains(node));
         updateLimit();
     }
 
@@ -172,6 +185,7 @@ public final class Ledger {
                 otherBudgets.putIfAbsent(node, bytes);
             }
         });
+        otherRegions.put(sender, announcement.regionBytes());
         onStatesOf(sender, announcement.states());
         updateLimit();
     }
@@ -201,7 +215,7 @@ public final class Ledger {
             putBack(group, row);
         }
         isAnnouncementOwed = false;
-        return new Announcement(budgets, states);
+        return new Announcement(budgets, states, ownRegionBytes);
     }
 
     private void onStatesOf(final NodeId node, final SortedMap<String, Long> states) {

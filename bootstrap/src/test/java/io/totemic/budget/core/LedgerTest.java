@@ -26,7 +26,9 @@ final class LedgerTest {
     }
 
     private void hear(final NodeId sender, final Map<NodeId, Long> budgets, final Map<String, Long> states) {
-        final byte[] message = new Announcement(new TreeMap<>(budgets), new TreeMap<>(states)).encode();
+        final byte[] message = new Announcement(
+                        new TreeMap<>(budgets), new TreeMap<>(states), sender.equals(THREE) ? 1 << 20 : 0)
+                .encode();
         ledger.onAnnouncement(sender, Announcement.decode(message).orElseThrow());
     }
 
@@ -86,6 +88,16 @@ final class LedgerTest {
         hear(THREE, Map.of(THREE, 5_000L), Map.of());
         hear(TWO, Map.of(TWO, 9_000L, THREE, 2_000L), Map.of());
         assertThat(ledger.limitBytes()).isEqualTo(5_000);
+    }
+
+    @Test
+    void shouldCountLongValuesAsTheMemberDoesWhoseHeapWastesMost() {
+        final Padding padding = Padding.NONE.plus(600 * 1024 - 16);
+        hear(TWO, Map.of(TWO, 6_400L), Map.of());
+        assertThat(ledger.bytesOf(padding)).isZero();
+
+        hear(THREE, Map.of(THREE, 6_400L), Map.of());
+        assertThat(ledger.bytesOf(padding)).isEqualTo(424 * 1024);
     }
 
     @Test

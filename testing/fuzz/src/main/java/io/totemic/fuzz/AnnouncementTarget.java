@@ -40,7 +40,8 @@ final class AnnouncementTarget implements FuzzTarget {
     public List<byte[]> seeds() {
         return List.of(new Announcement(
                         new TreeMap<>(Map.of(SENDER, 1L << 26, NodeId.of(3), 1L << 25)),
-                        new TreeMap<>(Map.of("totemic.map/orders", 70_000L)))
+                        new TreeMap<>(Map.of("totemic.map/orders", 70_000L)),
+                        1 << 20)
                 .encode());
     }
 
