@@ -98,6 +98,7 @@ class CpgActorTest {
                 new Cpg.MulticastPart(
                         member, Payload.part(ByteBuffer.allocate(1), 1, 2 << 20), new CompletableFuture<>()),
                 new Cpg.Lagging(member, Lag.GROUP),
+                new Cpg.AbandonParts(member),
                 new Cpg.AwaitCapacity(member, new CompletableFuture<>()),
                 new Cpg.GetGroups(new CompletableFuture<>()),
                 new Cpg.GetCounters(new CompletableFuture<>()),
