@@ -101,7 +101,7 @@ final class LargeMessage {
         return CpgMessage.chunk(number, chain, submittedBytes == totalBytes, data);
     }
 
-    /** A chunk that does not fit into the chain, so that its receivers drop it; empty unless the chain is incomplete. */
+    /** A chunk that does not fit into the chain, so that receivers drop it; empty unless the chain is incomplete. */
     Optional<byte[]> breakOff(final int number) {
         return submittedBytes == 0 || submittedBytes == totalBytes
                 ? Optional.empty()

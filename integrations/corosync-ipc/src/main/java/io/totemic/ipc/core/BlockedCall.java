@@ -7,9 +7,9 @@ package io.totemic.ipc.core;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that a client of cpg cannot read its events, because it waits for the answer to a call. That call stands behind
- * messages of the client, which in turn wait until it reads. Such a client is excused from reading until the call is
- * taken, but only once until it reads again, so that its unread events stay bounded. Not thread-safe.
+ * Notices that a client of cpg cannot read its events, because it waits for the answer to a call. That call stands
+ * behind messages of the client, which in turn wait until it reads. Such a client is excused from reading until the
+ * call is taken, but only once until it reads again, so that its unread events stay bounded. Not thread-safe.
  */
 public final class BlockedCall {
     private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
