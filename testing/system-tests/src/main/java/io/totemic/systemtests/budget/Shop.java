@@ -64,7 +64,7 @@ public final class Shop {
         try {
             Child.obey(words -> Child.report("DONE " + shop.execute(words)));
         } catch (final ExecutionException failed) {
-            failed.getCause().printStackTrace();
+            System.err.println("the command has failed: " + failed.getCause());
         }
         Runtime.getRuntime().halt(0);
     }
