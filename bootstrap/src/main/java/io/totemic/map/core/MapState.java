@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -159,7 +160,28 @@ public final class MapState {
      * was too many changes ago.
      */
     public Optional<SortedSet<Bytes>> changedSince(final MapState earlier) {
-        return notes.recent().since(earlier.notes.recent()).map(keys -> keys);
+        final long changes = notes.recent().count() - earlier.notes.recent().count();
+        return notes.recent()
+                .since(earlier.notes.recent())
+                .<SortedSet<Bytes>>map(keys -> keys)
+                .or(() -> changes > 0 && changes <= RecentKeys.KEPT
+                        ? Optional.of(differencesFrom(earlier))
+                        : Optional.empty());
+    }
+
+    /** For a map that is too small to keep the keys of all its last changes. */
+    private SortedSet<Bytes> differencesFrom(final MapState earlier) {
+        final SortedSet<Bytes> keys = new TreeSet<>();
+        entries.forEach((key, stored) -> {
+            final Stored before = earlier.entries.get(key);
+            if (before == null || !before.version().equals(stored.version())) {
+                keys.add(key);
+            }
+        });
+        earlier.entries.keySet().stream()
+                .filter(key -> !entries.containsKey(key))
+                .forEach(keys::add);
+        return keys;
     }
 
     /** The keys that have another spelling; none unless {@link #indexedBy} was called. */

@@ -209,14 +209,15 @@ final class MapStateTest {
     }
 
     @Test
-    void shouldNotHoldOnToTheLongKeysOfRemovedEntries() {
+    void shouldTellOfLongKeysWithoutHoldingOnToThem() {
         final String key = "k".repeat(10_000);
         write(ONE, put(key, "1", Condition.ANY));
         final MapState before = map;
 
         write(ONE, change(Change.Action.REMOVE, key, Condition.ANY));
 
-        assertThat(map.changedSince(before)).isEmpty();
+        assertThat(map.changedSince(before)).contains(new TreeSet<>(List.of(bytes(key))));
+        assertThat(RecentKeys.NONE.plus(bytes(key), map.bytes()).latest()).isEmpty();
     }
 
     @Test
