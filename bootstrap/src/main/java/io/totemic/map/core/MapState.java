@@ -171,7 +171,7 @@ public final class MapState {
 
     /** For a map that is too small to keep the keys of all its last changes. */
     private SortedSet<Bytes> differencesFrom(final MapState earlier) {
-        final SortedSet<Bytes> keys = new TreeSet<>();
+        final TreeSet<Bytes> keys = new TreeSet<>();
         entries.forEach((key, stored) -> {
             final Stored before = earlier.entries.get(key);
             if (before == null || !before.version().equals(stored.version())) {
