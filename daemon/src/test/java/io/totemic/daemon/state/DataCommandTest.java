@@ -116,7 +116,7 @@ final class DataCommandTest {
         assertThat(run(0, "entries cache" + withToken)).contains("a? ");
         assertThat(run(0, "entries totemic.map/cache" + withToken)).contains("a? ");
         assertThat(run(1, "entries a\u001b" + withToken)).contains("no map a? is open");
-        assertThat(run(0, "locks" + node)).containsPattern(" \\d\\d:\\d\\d:\\d\\d ");
+        assertThat(run(0, "locks" + node)).containsPattern(" \\d\\d:\\d\\d:\\d\\d$");
         final String recover = "recover totemic.map/cache --accept-data-loss";
         for (final String guarded : List.of("entries orders", "backup " + directory.resolve("a"), recover)) {
             assertThat(run(1, guarded + node)).contains("401");
