@@ -32,7 +32,7 @@ public final class StatusPicture {
     private static final int CHANGES = 8;
 
     /** The groups of the node itself. */
-    private static final Set<String> OWN_GROUPS = Set.of("totemic.clients", "totemic.budget");
+    private static final Set<String> OWN_GROUPS = Set.of("totemic.clients", "totemic.budget", "totemic.files");
 
     private final StatusSources sources;
     private final Times times;
