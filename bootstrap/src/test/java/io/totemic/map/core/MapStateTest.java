@@ -175,14 +175,7 @@ final class MapStateTest {
 
     @Test
     void shouldSayWhenItDoesNotKnowAllChanges() {
-        final Change large = put("first", "1".repeat(1 << 20), Condition.ANY);
-        map = map.write(new MapCommand.Write(List.of(large), Long.MAX_VALUE), ONE, new Place(1, ++place))
-                .state();
-        map = map.write(
-                        new MapCommand.Write(List.of(put("b", "1", Condition.ANY)), Long.MAX_VALUE),
-                        ONE,
-                        new Place(1, ++place))
-                .state();
+        write(ONE, put("first", "1", Condition.ANY));
         final MapState before = map;
         for (int i = 0; i < RecentKeys.KEPT; i++) {
             write(ONE, put("b", "1", Condition.ANY));
