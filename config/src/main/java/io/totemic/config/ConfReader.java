@@ -19,6 +19,10 @@ import java.util.regex.Pattern;
 final class ConfReader {
 
     private static final int MAX_LINE_CHARACTERS = 511;
+    /** As on Unix, Windows and the old Mac OS. A file that was converted for Windows twice has CR CR LF. */
+    private static final Pattern LINE_END = Pattern.compile("\r{0,2}\n|\r");
+
+    private static final Pattern CLUSTER_CONF = Pattern.compile("\\s*+<(\\?xml|cluster)\\b");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._/-]+");
 
     /** A misplaced section and the names of the sections that are allowed in its place. */
@@ -48,7 +52,16 @@ final class ConfReader {
     ConfSection read(final String text) {
         final ConfSection file = new ConfSection("", 0, ConfSection.Standing.KNOWN);
         open.push(file);
-        final List<String> lines = List.of(text.split("\n", -1));
+        if (CLUSTER_CONF.matcher(text).lookingAt()) {
+            isIntact = false;
+            findings.problem(
+                    0,
+                    "the file",
+                    "is XML like the cluster.conf of CMAN, must be a corosync.conf with a nodelist"
+                            + " and quorum.provider: corosync_votequorum");
+            return file;
+        }
+        final List<String> lines = List.of(LINE_END.split(text, -1));
         isBalanced = isBalanced(lines);
         for (int line = 1; line <= lines.size(); line++) {
             readLine(line, lines.get(line - 1));
@@ -95,7 +108,7 @@ final class ConfReader {
     }
 
     private void readLine(final int line, final String raw) {
-        if (raw.length() > MAX_LINE_CHARACTERS + (raw.endsWith("\r") ? 1 : 0)) {
+        if (raw.length() > MAX_LINE_CHARACTERS) {
             isIntact = false;
             findings.problem(
                     line, "line", "has " + raw.length() + " characters, must have at most " + MAX_LINE_CHARACTERS);
@@ -246,6 +259,6 @@ final class ConfReader {
     }
 
     private static boolean isBlank(final char character) {
-        return character == ' ' || character == '\t' || character == '\u00a0' || character == '\r';
+        return character == ' ' || character == '\t' || character == '\u00a0';
     }
 }

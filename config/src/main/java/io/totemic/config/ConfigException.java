@@ -6,8 +6,12 @@ package io.totemic.config;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A configuration was rejected. The message has one line for each problem. Thrown before anything is started. */
+/**
+ * A configuration was rejected. The message has one line for each problem, followed by its
+ * {@linkplain ConfigProblem#correction() correction} if it has one. Thrown before anything is started.
+ */
 public final class ConfigException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -20,7 +24,9 @@ public final class ConfigException extends RuntimeException {
      * @param problems all problems of the file, at least one
      */
     public ConfigException(final List<ConfigProblem> problems) {
-        super(problems.stream().map(ConfigProblem::toString).collect(Collectors.joining("\n")));
+        super(problems.stream()
+                .flatMap(problem -> Stream.concat(Stream.of(problem.toString()), problem.correction().stream()))
+                .collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
     }
 

@@ -23,7 +23,7 @@ public final class CorosyncConfParser {
      * Parses and validates a text. Never throws because of the content.
      *
      * @param fileName file name for messages; the file is not opened
-     * @param text content of the file, with lines separated by newlines
+     * @param text content of the file, with lines that end with LF, CR LF or CR
      */
     public static ParsedConfig parse(final String fileName, final String text) {
         final Findings findings = new Findings(fileName);
@@ -57,7 +57,7 @@ public final class CorosyncConfParser {
 
         final ProtectionSection protection = new ProtectionSection(findings, totemValues);
 
-        nodeList.check(reader.isIntact());
+        nodeList.check(reader.isIntact(), new MemberSections(totemValues, file.all("totem.interface")));
         nodeList.noticeUnusedLinks(transport.isUsingMulticast());
         interfaces.check();
         transport.check();

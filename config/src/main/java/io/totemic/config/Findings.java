@@ -27,8 +27,12 @@ final class Findings {
     }
 
     void problem(final int line, final String key, final String rule) {
+        problem(line, key, rule, List.of());
+    }
+
+    void problem(final int line, final String key, final String rule, final List<String> correction) {
         if (problems.size() < KEPT_MAX) {
-            problems.add(new ConfigProblem(file, line, key, rule));
+            problems.add(new ConfigProblem(file, line, key, rule, correction));
         }
     }
 

@@ -41,7 +41,8 @@ final class InterfaceSections {
         }
     }
 
-    private static String linkOf(final ConfSection section) {
+    /** The number of the link that a section describes, as it is written but without leading zeros. */
+    static String linkOf(final ConfSection section) {
         String link = "0";
         for (final ConfSection.Entry entry : section.entries()) {
             if (entry.name().equals("linknumber") || entry.name().equals("ringnumber")) {

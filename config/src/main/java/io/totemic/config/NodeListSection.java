@@ -71,10 +71,11 @@ final class NodeListSection {
     }
 
     /** Reports duplicates and, if the file is intact, missing values. */
-    void check(final boolean isIntact) {
+    void check(final boolean isIntact, final MemberSections members) {
         if (isIntact && nodes.isEmpty()) {
-            findings.problem(0, "nodelist", "has no node, must have a section for each node: multicast finds none");
+            reportEmpty(members);
         }
+        links.forEach(this::noticeMixedFamilies);
         if (nodes.size() > NODES_MAX) {
             findings.problem(
                     sections.get(NODES_MAX).line(),
@@ -118,6 +119,49 @@ final class NodeListSection {
         }
     }
 
+    private void reportEmpty(final MemberSections members) {
+        if (members.isEmpty()) {
+            findings.problem(
+                    0,
+                    "nodelist",
+                    "has no node, must have a section for each node: nodes are not discovered by multicast."
+                            + " List them here, or let an application take its nodes from DNS");
+        } else {
+            findings.problem(
+                    0,
+                    "nodelist",
+                    "has no node, must have a section for each node: the sections member of Corosync 1 and 2"
+                            + " are not read. Replace them by these lines on all hosts:",
+                    members.asNodelist());
+        }
+    }
+
+    /** Not a problem, although Corosync refuses such a file: a cluster may be running on its other links. */
+    private void noticeMixedFamilies(final int number) {
+        final String key = addressKey(number);
+        final List<SectionValues> numeric = nodes.stream()
+                .filter(node -> !familyOf(node.text(key)).isEmpty())
+                .toList();
+        for (final SectionValues node : numeric) {
+            final SectionValues first = numeric.get(0);
+            if (!familyOf(node.text(key)).equals(familyOf(first.text(key)))) {
+                findings.notice(
+                        node.line(key),
+                        node.path(key),
+                        "is an " + familyOf(node.text(key)) + " address, but line " + first.line(key) + " has an "
+                                + familyOf(first.text(key)) + " address: link " + number + " cannot join these nodes");
+            }
+        }
+    }
+
+    /** IPv4 or IPv6; empty for a name. */
+    private static String familyOf(final String address) {
+        if (Ipv4.parse(address.replaceFirst("(?i)^::ffff:", "")).isPresent()) {
+            return "IPv4";
+        }
+        return address.indexOf(':') < 0 ? "" : "IPv6";
+    }
+
     private void checkComplete(final SectionValues node, final int line) {
         if (idOf(node) == 0 && !node.isBad("nodeid")) {
             findings.problem(line, node.path("nodeid"), "is not set, must be 1.." + NodeId.MAX);
@@ -143,7 +187,12 @@ final class NodeListSection {
         if (node.isBad("nodeid") || !totem.text("transport").startsWith("udp")) {
             return 0;
         }
-        final long bits = Ipv4.parse(addressOf(node, link)).orElse(0);
+        return idFrom(addressOf(node, link), totem);
+    }
+
+    /** The id that Corosync derives from an address; 0 unless that is a numeric IPv4 address. */
+    static long idFrom(final String address, final SectionValues totem) {
+        final long bits = Ipv4.parse(address).orElse(0);
         return totem.text("clear_node_high_bit").equals("yes") ? bits & ~HIGH_BIT : bits;
     }
 

@@ -20,6 +20,11 @@ final class SectionValues {
 
     private static final Set<String> OFF = Set.of("no", "off", "false", "0");
 
+    /** Settings of Corosync 1 and 2 that are refused, with what replaces them. */
+    private static final Map<String, String> SUCCESSORS = Map.of(
+            "totem.transport: iba", "; on InfiniBand, use udpu with the addresses of the IPoIB interfaces",
+            "quorum.provider: quorum_cman", "; corosync_votequorum replaces CMAN");
+
     private final String section;
     private final Map<String, ConfSection.Entry> values = new LinkedHashMap<>();
     private final Set<String> bad = new TreeSet<>();
@@ -54,7 +59,8 @@ final class SectionValues {
         }
         final Optional<String> violation = key.violation(entry.value());
         if (violation.isPresent()) {
-            findings.problem(entry.line(), path, violation.get());
+            findings.problem(
+                    entry.line(), path, violation.get() + SUCCESSORS.getOrDefault(path + ": " + entry.value(), ""));
             bad.add(entry.name());
         } else if (!key.effective()) {
             findings.notice(entry.line(), path, "has no effect: " + key.effect());

@@ -95,7 +95,8 @@ final class ConfigProblemTest {
                 .extracting(ConfigProblem::toString)
                 .containsExactly(
                         "f:4: totem.token is -1, must be a whole number, 0 or 1..1000000000 ms",
-                        "f: nodelist has no node, must have a section for each node: multicast finds none");
+                        "f: nodelist has no node, must have a section for each node: nodes are not discovered by"
+                                + " multicast. List them here, or let an application take its nodes from DNS");
         assertThat(parsed.notices())
                 .extracting(ConfigNotice::toString)
                 .containsExactly(
@@ -140,7 +141,9 @@ final class ConfigProblemTest {
         assertThat(problemsOf(Texts.cluster(1).replace("version: 2\n", "")))
                 .containsExactly("f: totem.version is not set, must be 2");
         assertThat(problemsOf(Texts.cluster(0)))
-                .containsExactly("f: nodelist has no node, must have a section for each node: multicast finds none");
+                .containsExactly(
+                        "f: nodelist has no node, must have a section for each node: nodes are not discovered by"
+                                + " multicast. List them here, or let an application take its nodes from DNS");
     }
 
     @Test

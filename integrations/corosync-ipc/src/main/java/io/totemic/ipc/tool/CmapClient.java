@@ -50,7 +50,7 @@ final class CmapClient {
             return ToolClient.print(new ToolAnswer("", "Couldn't open file.: " + reason(unreadable) + "\n", 0));
         }
         int status = 0;
-        for (final String line : text.split("\n")) {
+        for (final String line : text.lines().toList()) {
             if (status == 0 && !line.isBlank() && !line.stripLeading().startsWith("#")) {
                 status = apply(line.stripLeading().split(" +"));
             }
