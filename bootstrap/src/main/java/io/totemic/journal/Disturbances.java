@@ -15,6 +15,10 @@ public record Disturbances(long count, long longestNs, long lastAtMs) {
 
     static final Disturbances NONE = new Disturbances(0, 0, 0);
 
+    Disturbances movedBy(final long ms) {
+        return count == 0 ? this : new Disturbances(count, longestNs, lastAtMs + ms);
+    }
+
     Disturbances plus(final long lengthNs, final long atMs) {
         return new Disturbances(count + 1, Math.max(longestNs, lengthNs), atMs);
     }

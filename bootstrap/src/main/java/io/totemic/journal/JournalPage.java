@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  * @param quorum the last change of quorum; null if there has been no decision yet
  * @param pauses times in which the process should have run but did not
  * @param lateTokens tokens that arrived so late that they were nearly lost
+ * @param stepMs by how much the clock has been set since the journal was begun. All times but {@code startedAtMs} have
+ *     been moved by that much
  */
 public record JournalPage(
         long startedAtMs,
@@ -33,7 +35,8 @@ public record JournalPage(
         SortedMap<NodeId, Presence> presence,
         Entry quorum,
         Disturbances pauses,
-        Disturbances lateTokens) {
+        Disturbances lateTokens,
+        long stepMs) {
 
     private static final int CLUSTER_EVENTS = 256;
     private static final int CLIENT_EVENTS = 1024;
@@ -44,7 +47,12 @@ public record JournalPage(
      * @param number 1 for the first event of the journal, and one more for each further event
      * @param atMs time in ms since 1970
      */
-    public record Entry(long number, long atMs, NodeEvent event) {}
+    public record Entry(long number, long atMs, NodeEvent event) {
+
+        private Entry movedBy(final long ms) {
+            return new Entry(number, atMs + ms, event);
+        }
+    }
 
     /** Whether a node is on the ring, and since when. */
     public record Presence(boolean isMember, long sinceMs) {}
@@ -57,7 +65,32 @@ public record JournalPage(
 
     static JournalPage startedAt(final long nowMs) {
         return new JournalPage(
-                nowMs, 0, List.of(), List.of(), new TreeMap<>(), null, Disturbances.NONE, Disturbances.NONE);
+                nowMs, 0, List.of(), List.of(), new TreeMap<>(), null, Disturbances.NONE, Disturbances.NONE, 0);
+    }
+
+    /** When the journal was begun, by the clock as it is set now. */
+    public long beganAtMs() {
+        return startedAtMs + stepMs;
+    }
+
+    /** This page with its times moved, after the clock has been set by {@code newStepMs} in all. */
+    JournalPage steppedTo(final long newStepMs) {
+        final long byMs = newStepMs - stepMs;
+        if (byMs == 0) {
+            return this;
+        }
+        final TreeMap<NodeId, Presence> moved = new TreeMap<>(presence);
+        moved.replaceAll((node, before) -> new Presence(before.isMember(), before.sinceMs() + byMs));
+        return new JournalPage(
+                startedAtMs,
+                last,
+                ofCluster.stream().map(entry -> entry.movedBy(byMs)).toList(),
+                ofClients.stream().map(entry -> entry.movedBy(byMs)).toList(),
+                moved,
+                quorum == null ? null : quorum.movedBy(byMs),
+                pauses.movedBy(byMs),
+                lateTokens.movedBy(byMs),
+                newStepMs);
     }
 
     /** The events after the one with that number that are still known, in their order. */
@@ -79,7 +112,8 @@ public record JournalPage(
                 event instanceof NodeEvent.RingChanged change ? after(change, nowMs) : presence,
                 event instanceof NodeEvent.QuorumChanged ? entry : quorum,
                 pauses,
-                lateTokens);
+                lateTokens,
+                stepMs);
     }
 
     private static List<Entry> plus(final List<Entry> entries, final Entry entry, final int limit) {
@@ -106,6 +140,7 @@ public record JournalPage(
     }
 
     private JournalPage with(final Disturbances nextPauses, final Disturbances nextLateTokens) {
-        return new JournalPage(startedAtMs, last, ofCluster, ofClients, presence, quorum, nextPauses, nextLateTokens);
+        return new JournalPage(
+                startedAtMs, last, ofCluster, ofClients, presence, quorum, nextPauses, nextLateTokens, stepMs);
     }
 }

@@ -4,10 +4,10 @@
  */
 package io.totemic.journal;
 
+import io.totemic.protocol.SteadyClock;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.LinkStatus;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 
 /**
  * The latest events of one node, numbered, so that a reader knows whether it has missed any.
@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 public final class NodeJournal {
 
-    private final LongSupplier nowMs;
+    private final SteadyClock clock;
     private final AtomicReference<JournalPage> page;
     private final RingMeter meter = new RingMeter();
     private final HostConditions host = new HostConditions();
@@ -24,18 +24,22 @@ public final class NodeJournal {
 
     /** A journal that begins now. */
     public NodeJournal() {
-        this(System::currentTimeMillis);
+        this(new SteadyClock(System::currentTimeMillis, System::nanoTime));
     }
 
     /** For tests: a journal with another clock. */
-    NodeJournal(final LongSupplier nowMs) {
-        this.nowMs = nowMs;
-        page = new AtomicReference<>(JournalPage.startedAt(nowMs.getAsLong()));
+    NodeJournal(final SteadyClock clock) {
+        this.clock = clock;
+        page = new AtomicReference<>(JournalPage.startedAt(clock.wallMs()));
     }
 
     /** What is known now. */
     public JournalPage page() {
-        return page.get();
+        return page.updateAndGet(this::onTime);
+    }
+
+    private JournalPage onTime(final JournalPage before) {
+        return before.steppedTo(clock.stepMs());
     }
 
     /** What the node measures on its ring. */
@@ -55,8 +59,7 @@ public final class NodeJournal {
 
     /** Adds an event, which has happened just now. */
     public void add(final NodeEvent event) {
-        final long atMs = nowMs.getAsLong();
-        page.updateAndGet(before -> before.with(event, atMs));
+        page.updateAndGet(before -> onTime(before).with(event, clock.wallMs()));
     }
 
     /** Takes the state of the links. If there are several, their changes are events. Called by one thread at a time. */
@@ -76,12 +79,10 @@ public final class NodeJournal {
     }
 
     void addPause(final long lengthNs) {
-        final long atMs = nowMs.getAsLong();
-        page.updateAndGet(before -> before.withPause(lengthNs, atMs));
+        page.updateAndGet(before -> onTime(before).withPause(lengthNs, clock.wallMs()));
     }
 
     void addLateToken(final long lateNs) {
-        final long atMs = nowMs.getAsLong();
-        page.updateAndGet(before -> before.withLateToken(lateNs, atMs));
+        page.updateAndGet(before -> onTime(before).withLateToken(lateNs, clock.wallMs()));
     }
 }

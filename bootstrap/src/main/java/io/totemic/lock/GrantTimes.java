@@ -4,11 +4,11 @@
  */
 package io.totemic.lock;
 
+import io.totemic.protocol.SteadyClock;
 import io.totemic.replicated.Place;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,19 +31,19 @@ final class GrantTimes {
         }
     }
 
-    private final LongSupplier nowMs;
+    private final SteadyClock clock;
     private TreeMap<Place, Note> notes = new TreeMap<>();
     private Note latest;
     private int sweptAt = NOTES_MIN;
 
-    GrantTimes(final LongSupplier nowMs) {
-        this.nowMs = nowMs;
+    GrantTimes(final SteadyClock clock) {
+        this.clock = clock;
     }
 
     /** A place is applied. {@code tokens} gives those of all locks in use, and is seldom asked. */
     synchronized void onApplied(final Place place, final Supplier<Stream<Place>> tokens) {
-        final long atMs = nowMs.getAsLong();
-        if (latest == null || Math.abs(atMs - latest.atMs) >= PRECISION_MS || place.compareTo(latest.last) < 0) {
+        final long atMs = clock.steadyMs();
+        if (latest == null || atMs - latest.atMs >= PRECISION_MS || place.compareTo(latest.last) < 0) {
             if (notes.size() >= sweptAt) {
                 final TreeMap<Place, Note> needed = new TreeMap<>();
                 tokens.get()
@@ -64,6 +64,6 @@ final class GrantTimes {
         final Map.Entry<Place, Note> note = notes.floorEntry(token);
         return note == null || note.getValue().last.compareTo(token) < 0
                 ? Optional.empty()
-                : Optional.of(note.getValue().atMs);
+                : Optional.of(note.getValue().atMs + clock.stepMs());
     }
 }

@@ -11,6 +11,7 @@ import io.totemic.lock.core.LockEffect.Request;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.core.Owner;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
@@ -78,7 +79,7 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
         }
     };
 
-    private final GrantTimes times = new GrantTimes(System::currentTimeMillis);
+    private final GrantTimes times = new GrantTimes(new SteadyClock(System::currentTimeMillis, System::nanoTime));
 
     @Override
     public LockState initialState() {

@@ -13,6 +13,7 @@ import io.totemic.lock.core.TableCodec;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
@@ -110,7 +111,7 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
         }
     };
 
-    private final GrantTimes times = new GrantTimes(System::currentTimeMillis);
+    private final GrantTimes times = new GrantTimes(new SteadyClock(System::currentTimeMillis, System::nanoTime));
 
     @Override
     public TableState initialState() {

@@ -17,6 +17,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.totem.loop.Pause;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +32,9 @@ final class NodeJournalTest {
     private static final NodeSet ALL = NodeSet.of(ONE, TWO, THREE);
 
     private final AtomicLong nowMs = new AtomicLong(1_000);
-    private final NodeJournal journal = new NodeJournal(nowMs::get);
+    private final AtomicLong stepMs = new AtomicLong();
+    private final NodeJournal journal =
+            new NodeJournal(new SteadyClock(() -> nowMs.get() + stepMs.get(), () -> nowMs.get() * 1_000_000));
     private final JournalProbe probe = new JournalProbe(journal);
 
     @Test
@@ -131,5 +134,27 @@ final class NodeJournalTest {
                 QuorumExplanation.uncounted(QuorumExplanation.Rule.NOTHING_COUNTED),
                 List.of(),
                 Set.of()));
+    }
+
+    @Test
+    void shouldKeepTheAgeOfEventsWhenTheClockIsSet() {
+        gather(MembershipInput.START);
+        deliver(4, ALL, ALL);
+        journal.addPause(1);
+        stepMs.set(7_200_000);
+        nowMs.set(5_000);
+        journal.add(new NodeEvent.QuorumChanged(true, "3 of 3"));
+
+        assertThat(journal.page().ofCluster())
+                .extracting(JournalPage.Entry::atMs)
+                .containsExactly(7_201_000L, 7_205_000L);
+        assertThat(journal.page().presence()).containsEntry(ONE, new JournalPage.Presence(true, 7_201_000));
+        assertThat(journal.page().pauses().lastAtMs()).isEqualTo(7_201_000);
+        assertThat(journal.page().lateTokens().lastAtMs()).isZero();
+
+        stepMs.set(-500);
+        assertThat(journal.page().quorum().atMs()).isEqualTo(4_500);
+        assertThat(journal.page().beganAtMs()).isEqualTo(500);
+        assertThat(journal.page().startedAtMs()).as("it identifies the journal").isEqualTo(1_000);
     }
 }

@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.SteadyClock;
 import io.totemic.replicated.Place;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,8 @@ final class GrantTimesTest {
     private static final Place HELD = new Place(1, 11);
 
     private long nowMs;
-    private final GrantTimes times = new GrantTimes(() -> nowMs);
+    private long stepMs;
+    private final GrantTimes times = new GrantTimes(new SteadyClock(() -> nowMs + stepMs, () -> nowMs * 1_000_000));
 
     @Test
     void shouldKnowOnlyPlacesThatWereAppliedHere() {
@@ -42,5 +44,13 @@ final class GrantTimesTest {
     private void apply(final int index, final long atMs) {
         nowMs = atMs;
         times.onApplied(new Place(1, index), () -> Stream.of(HELD));
+    }
+
+    @Test
+    void shouldKeepTheAgeOfALockWhenTheClockIsSet() {
+        apply(11, 5_000);
+        stepMs = 7_200_000;
+
+        assertThat(times.of(HELD)).contains(7_205_000L);
     }
 }

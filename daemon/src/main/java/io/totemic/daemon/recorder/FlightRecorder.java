@@ -12,6 +12,7 @@ import io.totemic.protocol.Configuration;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.trace.TraceLines;
@@ -79,6 +80,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     private final ManyToOneConcurrentArrayQueue<Happened> queue = new ManyToOneConcurrentArrayQueue<>(QUEUED_MAX);
     private final AtomicBoolean lost = new AtomicBoolean();
     private final Instant began = Instant.now();
+    private final SteadyClock clock;
     private final long beganNs = System.nanoTime();
     private final Thread writer;
     private volatile boolean isClosing;
@@ -99,8 +101,11 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     private long moreUntilNs;
     private RegularConfiguration ring;
     private long ringRepeatedAt;
+    private long notedStepMs;
+    private long stepNotedAt;
 
-    private FlightRecorder(final Path directory, final NodeId node, final String clusterName) {
+    private FlightRecorder(final Path directory, final NodeId node, final String clusterName, final SteadyClock clock) {
+        this.clock = clock;
         writer = thread("totemic-recorder", () -> run(directory, node, clusterName));
     }
 
@@ -110,7 +115,13 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
      * @param directory state directory of the node; created if it does not exist
      */
     public static FlightRecorder start(final Path directory, final NodeId node, final String clusterName) {
-        final FlightRecorder recorder = new FlightRecorder(directory, node, clusterName);
+        return start(directory, node, clusterName, new SteadyClock(System::currentTimeMillis, System::nanoTime));
+    }
+
+    /** For tests: a recorder that learns from this clock whether the time of day has been set. */
+    static FlightRecorder start(
+            final Path directory, final NodeId node, final String clusterName, final SteadyClock clock) {
+        final FlightRecorder recorder = new FlightRecorder(directory, node, clusterName, clock);
         recorder.writer.start();
         return recorder;
     }
@@ -235,6 +246,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
             // A limited number, so that events reach the file even while frames never stop.
             final int drained = queue.drain(next -> write(file, next), QUEUED_MAX);
             endRun(file);
+            noteStep(file);
             if (isIncomplete) {
                 append(file, nowNs(), false, atNs -> TraceLines.missing(atNs, true));
             }
@@ -268,6 +280,16 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
                 ringRepeatedAt = file.eventsWritten();
                 append(file, lastNs, false, atNs -> TraceLines.ring(atNs, ring));
             }
+        }
+    }
+
+    /** All times in the file count from its beginning, so a reader must know by how much the clock has been set. */
+    private void noteStep(final RecorderFile file) {
+        final long stepMs = clock.stepMs();
+        if (stepMs != notedStepMs || (stepMs != 0 && file.eventsWritten() - stepNotedAt >= RING_INTERVAL_LINES)) {
+            notedStepMs = stepMs;
+            stepNotedAt = file.eventsWritten();
+            append(file, lastNs, false, atNs -> atNs + Recording.LOG + Recording.STEP + stepMs + " ms");
         }
     }
 

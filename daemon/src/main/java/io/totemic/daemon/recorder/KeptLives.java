@@ -36,6 +36,14 @@ final class KeptLives {
         return lives(directory, prefix).stream().map(Life::file).toList();
     }
 
+    /** The file for a new life. It comes after all others, also if the clock has been set back. */
+    static Path next(final Path directory, final String prefix, final long beganMs) throws IOException {
+        return directory.resolve(prefix
+                + lives(directory, prefix).stream()
+                        .mapToLong(life -> life.beganMs() + 1)
+                        .reduce(beganMs, Math::max));
+    }
+
     private static List<Life> lives(final Path directory, final String prefix) throws IOException {
         final List<Life> lives = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, prefix + "*")) {

@@ -67,7 +67,7 @@ final class RecorderFile implements AutoCloseable {
             throw new IOException("its file system is full");
         }
         final long startedMs = began.toEpochMilli();
-        final Path file = directory.resolve(PREFIX + node + "_" + startedMs);
+        final Path file = KeptLives.next(directory, PREFIX + node + "_", startedMs);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         final FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {

@@ -18,13 +18,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What is left of the record of one life of a node. It can be read while the node runs.
  *
  * @param node id of the node
  * @param cluster name of the cluster, URL-encoded
- * @param began when the life began
+ * @param began when the life began, by the clock as it was set last
  * @param header first line of the trace
  * @param entries in the order in which they were recorded
  */
@@ -33,6 +35,11 @@ public record Recording(String node, String cluster, Instant began, String heade
     /** Follows the time of a log line. */
     static final String LOG = " log ";
 
+    /** Begins the log line that says by how much the clock has been set. */
+    static final String STEP = "info    [MAIN  ] Since the start, the clock of this host has been set by ";
+
+    private static final Pattern STEP_LINE =
+            Pattern.compile("[0-9]+" + Pattern.quote(LOG + STEP) + "(-?[0-9]{1,15}) ms");
     private static final int HEADER_WORDS = 10;
     private static final long NS_PER_SECOND = 1_000_000_000L;
 
@@ -111,17 +118,27 @@ public record Recording(String node, String cluster, Instant began, String heade
             final int framesBytes = Integer.parseInt(lengths[4]);
             final long salt = Long.parseLong(words[5]);
             final long baseNs = Long.parseLong(words[7]);
+            final List<Entry> entries = merged(
+                    part(content, headerBytes, eventsBytes, salt),
+                    part(content, Math.addExact(headerBytes, eventsBytes), framesBytes, salt));
             return new Recording(
                     words[3],
                     words[9],
-                    Instant.ofEpochSecond(baseNs / NS_PER_SECOND, baseNs % NS_PER_SECOND),
+                    Instant.ofEpochSecond(baseNs / NS_PER_SECOND, baseNs % NS_PER_SECOND)
+                            .plusMillis(stepMs(entries)),
                     header,
-                    merged(
-                            part(content, headerBytes, eventsBytes, salt),
-                            part(content, Math.addExact(headerBytes, eventsBytes), framesBytes, salt)));
+                    entries);
         } catch (final ArithmeticException | IllegalArgumentException damaged) {
             throw new IOException(source + " has a damaged header: " + damaged.getMessage(), damaged);
         }
+    }
+
+    private static long stepMs(final List<Entry> entries) {
+        return entries.stream()
+                .map(entry -> STEP_LINE.matcher(entry.line()))
+                .filter(Matcher::matches)
+                .mapToLong(line -> Long.parseLong(line.group(1)))
+                .reduce(0, (earlier, later) -> later);
     }
 
     private static String lineAt(final byte[] content, final int begin) {

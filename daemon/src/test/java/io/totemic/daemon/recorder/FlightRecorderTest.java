@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.simulation.trace.RecordedRun;
@@ -20,10 +21,12 @@ import io.totemic.simulation.trace.TraceReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,5 +174,26 @@ final class FlightRecorderTest {
         assertThatThrownBy(() -> Recording.read(file))
                 .isInstanceOf(IOException.class)
                 .hasMessage(file + " is not a file of a flight recorder of version 1");
+    }
+
+    @Test
+    void shouldGiveTimesByTheClockAsItWasSetLast() throws Exception {
+        final AtomicLong stepMs = new AtomicLong();
+        recorder = FlightRecorder.start(directory, SELF, "c", new SteadyClock(stepMs::get, () -> 0));
+        recorder.logged(false, () -> "notice  [MAIN  ] early");
+        final Instant began = await(recording -> !recording.entries().isEmpty()).began();
+        stepMs.set(7_200_000);
+        recorder.close();
+
+        assertThat(recorded().began()).isEqualTo(began.plusSeconds(7200));
+    }
+
+    @Test
+    void shouldTakeTheLastLifeForTheLastAfterTheClockWasSetBack() throws Exception {
+        final Path earlier = Files.createFile(directory.resolve(RecorderFile.PREFIX + SELF + "_" + Long.MAX_VALUE / 2));
+        recorder = FlightRecorder.start(directory, SELF, "c");
+        recorder.close();
+
+        assertThat(Recording.filesIn(directory)).hasSize(2).startsWith(earlier);
     }
 }

@@ -5,6 +5,7 @@
 package io.totemic.management.live;
 
 import io.totemic.journal.RingMeter;
+import io.totemic.protocol.SteadyClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -22,12 +23,18 @@ public final class RateHistory {
 
     private final RingMeter meter;
     private final ArrayDeque<RateSample> samples = new ArrayDeque<>(SAMPLES);
+    private final SteadyClock clock;
     private RateSample.Reading last;
     private Cancellable timer;
 
     /** A history that does not measure yet. */
     public RateHistory(final RingMeter meter) {
+        this(meter, new SteadyClock(System::currentTimeMillis, System::nanoTime));
+    }
+
+    RateHistory(final RingMeter meter, final SteadyClock clock) {
         this.meter = meter;
+        this.clock = clock;
     }
 
     /** Starts to measure. */
@@ -44,7 +51,7 @@ public final class RateHistory {
     }
 
     private void measure() {
-        measure(System.currentTimeMillis(), System.nanoTime());
+        measure(clock.steadyMs(), System.nanoTime());
     }
 
     synchronized void measure(final long nowMs, final long nowNs) {
@@ -60,11 +67,12 @@ public final class RateHistory {
 
     /** All samples, oldest first. */
     public synchronized List<RateSample> samples() {
-        return List.copyOf(samples);
+        final long stepMs = clock.stepMs();
+        return samples.stream().map(sample -> sample.movedBy(stepMs)).toList();
     }
 
     /** The last sample; null if there is none yet. */
     public synchronized RateSample latest() {
-        return samples.peekLast();
+        return samples.isEmpty() ? null : samples.getLast().movedBy(clock.stepMs());
     }
 }

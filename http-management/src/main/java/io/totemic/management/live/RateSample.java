@@ -94,6 +94,20 @@ public record RateSample(
                 to.backlogMessages);
     }
 
+    RateSample movedBy(final long ms) {
+        return new RateSample(
+                atMs + ms,
+                rotations,
+                rotationP50Us,
+                rotationP99Us,
+                safeP50Us,
+                safeP99Us,
+                sentMessages,
+                deliveredMessages,
+                deliveredBytes,
+                backlogMessages);
+    }
+
     private static Long micros(final Durations.Snapshot durations, final double share) {
         return durations.count() == 0 ? null : TimeUnit.NANOSECONDS.toMicros(durations.quantileNs(share));
     }

@@ -30,7 +30,7 @@ record StatusVerdict(StatusSources sources, List<StatusView.Node> nodes, Times t
         final long up = nodes.stream().filter(StatusView.Node::isUp).count();
         if (up == 0) {
             return "this node has found no ring since it started "
-                    + times.since(sources.journal().startedAtMs()) + " ago";
+                    + times.since(sources.journal().beganAtMs()) + " ago";
         }
         if (up == 1 && nodes.size() > 1) {
             return "this node is alone" + quorum(" and has") + absent();

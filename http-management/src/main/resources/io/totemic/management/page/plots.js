@@ -59,10 +59,10 @@ export class Plots {
 
   /** Adds the latest sample. */
   add(sample) {
-    const last = this.#samples.at(-1);
-    if (sample && (!last || sample.atMs > last.atMs)) {
-      this.#samples.push(sample);
-      this.#samples = this.#samples.filter((each) => each.atMs > sample.atMs - SPANS_MS.at(-1));
+    if (sample) {
+      // Later samples exist if the clock of the node has been set back.
+      const isShown = (each) => each.atMs < sample.atMs && each.atMs > sample.atMs - SPANS_MS.at(-1);
+      this.#samples = [...this.#samples.filter(isShown), sample];
     }
     this.#draw();
   }

@@ -10,8 +10,10 @@ import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class RateHistoryTest {
@@ -48,5 +50,17 @@ final class RateHistoryTest {
         assertThat(history.samples()).hasSize(600);
         assertThat(history.samples().get(0).atMs()).isEqualTo(101_000);
         assertThat(history.latest().atMs()).isEqualTo(700_000);
+    }
+
+    @Test
+    void shouldMoveItsSamplesWhenTheClockIsSet() {
+        final AtomicLong wallMs = new AtomicLong();
+        final RateHistory stepped = new RateHistory(journal.meter(), new SteadyClock(wallMs::get, () -> 0));
+        stepped.measure(1_000, 0);
+        stepped.measure(2_000, SECOND_NS);
+        wallMs.set(60_000);
+
+        assertThat(stepped.samples()).containsExactly(stepped.latest());
+        assertThat(stepped.latest().atMs()).isEqualTo(62_000);
     }
 }

@@ -8,6 +8,7 @@ import io.aeron.Aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
+import io.totemic.protocol.SteadyClock;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -111,7 +112,8 @@ final class AeronSession implements AutoCloseable {
         } catch (final IOException taken) {
             throw new UncheckedIOException(taken);
         }
-        final MediaDriver driver = MediaDriver.launch(driverContext(port, errors, directory));
+        final MediaDriver driver = MediaDriver.launch(
+                driverContext(port, errors, directory, new SteadyClock(System::currentTimeMillis, System::nanoTime)));
         Aeron aeron = null;
         try {
             aeron = Aeron.connect(clientContext(errors, driver));
@@ -125,11 +127,13 @@ final class AeronSession implements AutoCloseable {
     }
 
     private static MediaDriver.Context driverContext(
-            final LinkPort port, final LinkErrorLog errors, final Path directory) {
+            final LinkPort port, final LinkErrorLog errors, final Path directory, final SteadyClock timeOfDay) {
         final AtomicReference<LinkSendEndpoint> sender = new AtomicReference<>();
         final DriverClock clock = new DriverClock(System::nanoTime);
         return new MediaDriver.Context()
                 .nanoClock(clock)
+                // Driver and client watch each other by the time of day, so a step of it would end both.
+                .epochClock(timeOfDay::steadyMs)
                 .aeronDirectoryName(directory.resolve("driver").toString())
                 .threadingMode(ThreadingMode.INVOKER)
                 .asyncExecutorEnabled(false)
@@ -165,6 +169,7 @@ final class AeronSession implements AutoCloseable {
     private static Aeron.Context clientContext(final LinkErrorLog errors, final MediaDriver driver) {
         return new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
+                .epochClock(driver.context().epochClock())
                 .driverAgentInvoker(driver.sharedAgentInvoker())
                 .useConductorAgentInvoker(true)
                 .clientLock(NoOpLock.INSTANCE)
