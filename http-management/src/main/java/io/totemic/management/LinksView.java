@@ -70,7 +70,7 @@ public record LinksView(long node, List<Peer> peers, List<Fault> faults, List<Li
      * @param isMember whether it is on the ring of the node that answers
      * @param isQuarantined whether it was lost so often, or is heard so badly, that it may not join
      * @param exclusions how often that happened recently
-     * @param holdMs for how long it must have been quiet before it may return
+     * @param holdMs for how long it must stay away after the last time
      * @param ignoredFrames number of its frames that were ignored meanwhile
      * @param timesSlow how often the ring had to wait for it
      */

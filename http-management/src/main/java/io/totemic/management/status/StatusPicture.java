@@ -139,14 +139,27 @@ public final class StatusPicture {
         sources.view().membership().linkFaults().forEach(fault -> links.add(fault.toString()));
         for (final PeerStatus peer : sources.view().membership().peers()) {
             if (peer.isQuarantined() && !members.contains(peer.node())) {
-                links.add("node " + peer.node() + " was lost or excluded " + count(peer.exclusions(), "time")
-                        + (peer.holdNs() == 0
-                                ? " and returns when it and all members hear each other"
-                                : " and cannot return before it has been quiet for "
-                                        + Times.length(TimeUnit.NANOSECONDS.toMillis(peer.holdNs()))));
+                links.add("node " + peer.node() + " was lost or excluded " + count(peer.exclusions(), "time") + "; "
+                        + conditionOfReturn(peer));
             }
         }
         return links;
+    }
+
+    private String conditionOfReturn(final PeerStatus peer) {
+        if (sources.view().membership().linkFaults().stream()
+                .anyMatch(
+                        fault -> fault.from().equals(peer.node()) || fault.to().equals(peer.node()))) {
+            return "it cannot return while these packets are lost";
+        }
+        if (sources.sickNodes().stream().anyMatch(sick -> sick.node().equals(peer.node()))) {
+            return "it cannot return while it is sick, as the warnings explain";
+        }
+        return "it returns when it and all members hear each other"
+                + (peer.holdNs() == 0
+                        ? ""
+                        : ", but not within " + Times.length(TimeUnit.NANOSECONDS.toMillis(peer.holdNs()))
+                                + " of the last time");
     }
 
     private List<StatusView.Group> groups() {

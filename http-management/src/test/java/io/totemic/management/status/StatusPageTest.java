@@ -220,9 +220,10 @@ final class StatusPageTest {
                   it may be lost with the next node that fails
 
                 Links
-                  node 3 is heard by node 2 but not by node 1: link 3 -> 1
-                  node 3 was lost or excluded 4 times and cannot return before it has been quiet
-                  for 30 s
+                  node 3 is heard by node 2 but not by node 1: packets from node 3 to node 1 are
+                  lost
+                  node 3 was lost or excluded 4 times; it cannot return while these packets are
+                  lost
 
                 Groups
                   a?[2Jname that is longer than a column  1 member on node 1
@@ -276,7 +277,8 @@ final class StatusPageTest {
                 presence,
                 quorum,
                 pauses,
-                new Disturbances(0, 0, 0));
+                new Disturbances(0, 0, 0),
+                0);
         return StatusPicture.of(
                 new StatusSources(
                         "orders",
@@ -293,5 +295,18 @@ final class StatusPageTest {
                         clients),
                 NOW_MS,
                 ZONE);
+    }
+
+    @Test
+    void shouldSayWhenAnExcludedNodeMayReturn() {
+        peers.add(new PeerStatus(TWO, true, 1, 0, 0));
+        peers.add(new PeerStatus(THREE, true, 7, 30_000_000_000L, 0));
+
+        assertThat(view(NodeSet.of(ONE), QuorumVerdict.State.NOT_QUORATE, QuorumExplanation.Rule.MAJORITY)
+                        .links())
+                .containsExactly(
+                        "node 2 was lost or excluded 1 time; it returns when it and all members hear each other",
+                        "node 3 was lost or excluded 7 times; it returns when it and all members hear each other, but"
+                                + " not within 30 s of the last time");
     }
 }

@@ -26,7 +26,7 @@ public record LinkFault(NodeId from, NodeId to, NodeId heardBy) implements Compa
 
     @Override
     public String toString() {
-        return "node " + from + " is heard by node " + heardBy + " but not by node " + to + ": link " + from + " -> "
-                + to;
+        return "node " + from + " is heard by node " + heardBy + " but not by node " + to + ": packets from node "
+                + from + " to node " + to + " are lost";
     }
 }

@@ -228,7 +228,9 @@ class ConnectivityTest {
                     .isEqualTo(interval == 10 ? List.of(new LinkFault(node(3), node(2), node(1))) : List.of());
             nowNs += MERGE_NS;
         }
-        assertThat(connectivity.faults()).hasToString("[node 3 is heard by node 1 but not by node 2: link 3 -> 2]");
+        assertThat(connectivity.faults())
+                .hasToString(
+                        "[node 3 is heard by node 1 but not by node 2:" + " packets from node 3 to node 2 are lost]");
     }
 
     /** Node 3 was a member and is lost without notice. */
