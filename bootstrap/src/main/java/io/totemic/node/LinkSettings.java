@@ -60,7 +60,8 @@ final class LinkSettings {
                 switch (transport.dataDestination()) {
                     case MULTI_DESTINATION -> new DataDestination.MultiDestination();
                     // Like Corosync's udp transport, which also uses the port below.
-                    case MULTICAST -> new DataDestination.Multicast(transport.multicastAddress(), port - 1);
+                    case MULTICAST ->
+                        new DataDestination.Multicast(transport.multicastAddress(), port - 1, transport.multicastTtl());
                 },
                 transport.driverDirectory().isEmpty()
                         ? Optional.empty()

@@ -85,8 +85,9 @@ final class KeyTable {
             linknumber | u8 | | 0 | 0..7 | Link that the section describes.
             ringnumber | u8 | | 0 | 0..7 | Old name of linknumber.
             mcastport | u16 | | 5405 | 0, 1..65535 | UDP port of the node; must be the same on all nodes. On a link other than 0, the link number is added to the default.
-            mcastaddr | string | | 239.192.x.y, from cluster_name | | IPv4 multicast group of data frames. Has no effect without totemic.data_destination: multicast. An even last octet is incremented, because the transport requires an odd one.
-            knet_link_priority | u8 | | 1 | 0..255 | In passive mode, the link with the highest priority is preferred, and among equals the lowest number.
+            mcastaddr | string | | 239.192.x.y, from cluster_name | | IPv4 multicast group of data frames. Has no effect without totemic.data_destination: multicast. While a node without capability 30 runs, an even last octet is incremented, and the address after that is joined too.
+            ttl | u8 | | 1 | 0..255 | Time to live of datagrams to the multicast group: 1 stays in the subnet, and each router takes 1 off. Has no effect without totemic.data_destination: multicast. Too small: nodes behind a router get their data by unicast. Too large: the data can leave the site.
+            knet_link_priority | u8 | | 1 | 0, 1..255 | In passive mode, the link with the highest priority is preferred, and among equals the lowest number.
             knet_ping_interval | u32 | ms | token / (2 * knet_pong_count) | 0, 1..4294967295 | Time between the answers that count towards knet_pong_count. Pings are sent at least every 100 ms, and on a standby link every second. Too small: a link is trusted early. Too large: a repaired link stays down for long.
             knet_ping_timeout | u32 | ms | token / knet_pong_count | 0, 1..4294967295 | Time without an answer after which the link is down. Traffic moves to another link without waiting for it. Too small: a slow link is down. Too large: a failure is reported late.
             knet_ping_precision | u32 | samples | 2048 | 0, 1..4294967295 | Samples in the mean latency. Too small: the mean jumps. Too large: it follows changes slowly.
@@ -94,7 +95,7 @@ final class KeyTable {
 
             [nodelist.node]
             nodeid | u32 | | | 1..4294967295 | Unique id of the node. Required, unless transport is udp or udpu and the address is an IPv4 address, which is then used as the id.
-            name | string | | | | Host name of the node.
+            name | string | | | | Host name of the node, by which a daemon finds its entry.
             ring0_addr | string | | | | IP address or host name of the node on link 0, unique in the list. Required, unless all nodes have an address on another link.
             ringX_addr | string | | | | The same for link X, 1 to 7. A link is used if all nodes have an address on it.
             quorum_votes | u32 | votes | 1 | 0..1000000 | Votes of the node. Too small: the node does not count. Too large: the others cannot be quorate without it.
@@ -175,7 +176,7 @@ final class KeyTable {
             rrp_problem_count_mcast_threshold | u32 | | links are judged by pings, not by counts of messages
             vsftype | string | | obsolete; there is no filter before votequorum
             downcheck | u32 | 0, 30..1000000000 | the transport keeps its socket when an interface goes down, and needs no check to use it again
-            ip_version | word | ipv4, ipv6, ipv4-6, ipv6-4 | addresses are resolved by the JVM
+            ip_version | word | ipv4, ipv6, ipv4-6, ipv6-4 | a node takes the first address of its name that its host has, IPv4 before IPv6
             ip_dscp | string | | the transport does not mark its datagrams
             block_unlisted_ips | bool | | frames of unknown nodes are always dropped
             knet_pmtud_interval | u32 | | there is no knet
@@ -187,7 +188,6 @@ final class KeyTable {
             [totem.interface]
             bindnetaddr | string | | addresses come from nodelist.node
             broadcast | string | | the transport has no broadcast
-            ttl | u8 | | the transport's own time to live is used
             knet_transport | string | | there is no knet
 
             [quorum]

@@ -44,6 +44,7 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
             of(config -> config.transport().idleStrategy(), "totemic.idle_strategy"),
             of(config -> config.transport().dataDestination(), "totemic.data_destination"),
             of(config -> config.transport().multicastAddress(), "totem.interface.mcastaddr", "totem.cluster_name"),
+            of(config -> config.transport().multicastTtl(), "totem.interface.ttl"),
             of(config -> config.transport().driverDirectory(), "totemic.aeron_dir"));
 
     private static RestartSetting of(final Function<ClusterConfig, Object> effective, final String... keys) {

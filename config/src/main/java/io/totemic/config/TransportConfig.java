@@ -12,18 +12,22 @@ import java.util.Objects;
  *
  * @param idleStrategy what the transport threads do while idle
  * @param dataDestination how data frames are sent to all nodes
- * @param multicastAddress IPv4 multicast group for data frames, with an odd last octet; used only with
- *     {@link DataDestination#MULTICAST}
+ * @param multicastAddress IPv4 multicast group for data frames; used only with {@link DataDestination#MULTICAST}
  * @param driverDirectory directory of the media driver; empty for the default
  * @param links the links on which all nodes have an address, if there are several; {@link ClusterConfig#links()} has
  *     those that are used
+ * @param multicastTtl time to live of datagrams to the multicast group, 0 to 255
  */
 public record TransportConfig(
         IdleStrategy idleStrategy,
         DataDestination dataDestination,
         String multicastAddress,
         String driverDirectory,
-        LinksConfig links) {
+        LinksConfig links,
+        int multicastTtl) {
+
+    /** Datagrams stay in their subnet. */
+    static final int DEFAULT_TTL = 1;
 
     public TransportConfig {
         Objects.requireNonNull(idleStrategy, "idleStrategy");
@@ -31,6 +35,16 @@ public record TransportConfig(
         Objects.requireNonNull(multicastAddress, "multicastAddress");
         Objects.requireNonNull(driverDirectory, "driverDirectory");
         links = links.isRedundant() ? links : new LinksConfig(LinkMode.PASSIVE, List.of());
+    }
+
+    /** Settings with which multicast stays in the subnet. */
+    public TransportConfig(
+            final IdleStrategy idleStrategy,
+            final DataDestination dataDestination,
+            final String multicastAddress,
+            final String driverDirectory,
+            final LinksConfig links) {
+        this(idleStrategy, dataDestination, multicastAddress, driverDirectory, links, DEFAULT_TTL);
     }
 
     /** Settings for a single link. */
@@ -48,6 +62,7 @@ public record TransportConfig(
     }
 
     TransportConfig with(final LinksConfig newLinks) {
-        return new TransportConfig(idleStrategy, dataDestination, multicastAddress, driverDirectory, newLinks);
+        return new TransportConfig(
+                idleStrategy, dataDestination, multicastAddress, driverDirectory, newLinks, multicastTtl);
     }
 }

@@ -131,7 +131,8 @@ final class CorosyncConfParserTest {
         assertThat(parsed.problems())
                 .extracting(ConfigProblem::toString)
                 .containsExactly(
-                        "old.conf: nodelist has no node, must have a section for each node: multicast finds none");
+                        "old.conf: nodelist has no node, must have a section for each node: nodes are not discovered by"
+                                + " multicast. List them here, or let an application take its nodes from DNS");
         assertThat(parsed.notices())
                 .extracting(ConfigNotice::key)
                 .containsExactly(
@@ -337,9 +338,9 @@ final class CorosyncConfParserTest {
 
         assertThat(config.transport())
                 .isEqualTo(new TransportConfig(
-                        IdleStrategy.BUSY_SPIN, DataDestination.MULTICAST, "239.1.2.5", "/dev/shm/a"));
+                        IdleStrategy.BUSY_SPIN, DataDestination.MULTICAST, "239.1.2.4", "/dev/shm/a"));
         assertThat(config.system()).isEqualTo(new SystemConfig("/var/lib/ring"));
-        assertThat(config.notices()).extracting(ConfigNotice::key).containsExactly("totem.interface.mcastaddr");
+        assertThat(config.notices()).isEmpty();
     }
 
     @Test

@@ -122,4 +122,52 @@ final class LinksConfigTest {
                         "link.1.node.1: 127.0.1.1",
                         "link.1.node.2: 127.0.1.2");
     }
+
+    @Test
+    void shouldTakeThePriorityZeroForTheDefaultAsCorosyncDoes() {
+        assertThat(ClusterConfig.fromText(twoLinks("interface {\nlinknumber: 0\nknet_link_priority: 0\n}"))
+                        .links()
+                        .all())
+                .extracting(LinkConfig::priority)
+                .containsExactly(1, 1);
+    }
+
+    @Test
+    void shouldNameALinkThatMixesIpv4AndIpv6() {
+        assertThat(ClusterConfig.fromText(twoLinks().replace("127.0.1.2", "fd00::2"))
+                        .notices())
+                .singleElement()
+                .asString()
+                .endsWith("ring1_addr: is an IPv6 address, but line 10 has an IPv4 address:"
+                        + " link 1 cannot join these nodes");
+        assertThat(ClusterConfig.fromText(twoLinks().replace("127.0.1.", "fd00::"))
+                        .notices())
+                .isEmpty();
+        assertThat(ClusterConfig.fromText(twoLinks().replace("127.0.1.2", "::ffff:127.0.1.2"))
+                        .notices())
+                .isEmpty();
+        assertThat(ClusterConfig.fromText(twoLinks().replace("127.0.1.2", "n2")).notices())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldUseTheTtlOnlyForMulticast() {
+        final String plain = Texts.cluster(2) + Texts.PROVIDER;
+        final String routed = Texts.cluster(2, "interface {\nttl: 45\n}") + Texts.PROVIDER;
+
+        assertThat(ClusterConfig.fromText(plain + MULTICAST).transport().multicastTtl())
+                .isOne();
+        assertThat(ClusterConfig.fromText(routed + MULTICAST).transport().multicastTtl())
+                .isEqualTo(45);
+        assertThat(ClusterConfig.fromText(routed + MULTICAST).notices()).isEmpty();
+        assertThat(changes(plain + MULTICAST, routed + MULTICAST))
+                .singleElement()
+                .asString()
+                .contains("ttl is 45, which needs a restart of the node");
+        assertThat(ClusterConfig.fromText(routed).notices())
+                .singleElement()
+                .asString()
+                .contains("ttl: has no effect without");
+        assertThat(changes(plain, routed)).isEmpty();
+    }
 }

@@ -98,7 +98,10 @@ public enum Capability {
      */
     WHOLE_BACKUPS(27),
     /** A node tells the others when a program on it is behind, and they hold back the senders of that group alone. */
-    PAUSED_GROUPS(28);
+    PAUSED_GROUPS(28),
+
+    /** Data goes to the multicast group that the configuration names, also if its last octet is even. */
+    CONFIGURED_GROUP(30);
 
     private final int number;
 

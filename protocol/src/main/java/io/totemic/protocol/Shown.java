@@ -5,6 +5,8 @@
 package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.function.IntFunction;
 
@@ -17,6 +19,8 @@ public final class Shown {
 
     private static final int ZERO_WIDTH_NON_JOINER = 0x200C;
     private static final int ZERO_WIDTH_JOINER = 0x200D;
+
+    private static final int IPV6_GROUPS = 8;
 
     private Shown() {}
 
@@ -54,6 +58,21 @@ public final class Shown {
     /** One line of JSON with the same meaning. Writers of JSON leave some control characters as they are. */
     public static String json(final String line) {
         return replaced(line, Shown::escape);
+    }
+
+    /**
+     * An address as people and other programs write it: {@code fe80::1}, where the JDK has
+     * {@code fe80:0:0:0:0:0:0:1%2}. Source: RFC 5952.
+     */
+    public static String address(final InetAddress address) {
+        final String whole = address.getHostAddress().replaceFirst("%.*", "");
+        for (int zeros = IPV6_GROUPS; zeros >= 2 && address instanceof Inet6Address; zeros--) {
+            final String shortened = whole.replaceFirst("(^|:)0(:0){" + (zeros - 1) + "}(:|$)", "::");
+            if (!shortened.equals(whole)) {
+                return shortened;
+            }
+        }
+        return whole;
     }
 
     /** Whether all characters can be printed. */

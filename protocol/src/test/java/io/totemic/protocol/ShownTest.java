@@ -7,12 +7,16 @@ package io.totemic.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ShownTest {
 
@@ -51,5 +55,21 @@ final class ShownTest {
     @Test
     void shouldWriteLiteralsOfJava() {
         assertThat(Shown.literal("a\"\\\n\u009b")).isEqualTo("\"a\\\"\\\\\\n\\" + "u009b\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.0, 10.0.0.0",
+        "fe80:0:0:0:0:0:0:1%1, fe80::1",
+        "0:0:0:0:0:0:0:1, ::1",
+        "0:0:0:0:0:0:0:0, ::",
+        "FD00:0:0:0:0:0:0:0, fd00::",
+        "2001:db8:0:1:1:1:1:1, 2001:db8:0:1:1:1:1:1",
+        "2001:0:0:1:0:0:0:1, 2001:0:0:1::1",
+        "2001:db8:0:0:1:0:0:1, 2001:db8::1:0:0:1",
+        "10:0:a:10:0:0:10:0, 10:0:a:10::10:0"
+    })
+    void shouldWriteAddressesAsOtherProgramsDo(final String literal, final String shown) throws UnknownHostException {
+        assertThat(Shown.address(InetAddress.getAllByName(literal)[0])).isEqualTo(shown);
     }
 }

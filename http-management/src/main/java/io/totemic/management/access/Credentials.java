@@ -6,6 +6,7 @@ package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ public final class Credentials {
                         : Optional.empty())
                 .map(who -> who
                         + addressOf(request)
-                                .map(address -> " at " + address.getHostAddress())
+                                .map(address -> " at " + Shown.address(address))
                                 .orElse(""));
     }
 

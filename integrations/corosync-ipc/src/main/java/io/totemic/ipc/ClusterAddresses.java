@@ -8,6 +8,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.ipc.core.tool.ClusterNames;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.LinkStatus;
 import java.net.InetAddress;
@@ -67,13 +68,13 @@ record ClusterAddresses(int link, SortedMap<NodeId, InetAddress> addresses) {
     /** The address of a node in numeric form; empty if it has none. */
     String text(final NodeId node) {
         final InetAddress address = addresses.get(node);
-        return address == null ? "" : address.getHostAddress();
+        return address == null ? "" : Shown.address(address);
     }
 
     /** The addresses in numeric form. */
     SortedMap<NodeId, String> texts() {
         final TreeMap<NodeId, String> texts = new TreeMap<>();
-        addresses.forEach((node, address) -> texts.put(node, address.getHostAddress()));
+        addresses.forEach((node, address) -> texts.put(node, Shown.address(address)));
         return texts;
     }
 

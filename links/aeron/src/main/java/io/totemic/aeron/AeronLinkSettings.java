@@ -59,9 +59,9 @@ public record AeronLinkSettings(
                 "window is " + windowBytes + " bytes, must be 1.." + MAX_WINDOW_BYTES);
         if (dataDestination instanceof DataDestination.Multicast multicast) {
             require(!plan.links().isRedundant(), "multicast data allows only one link");
-            final byte[] group = resolve(multicast.group()).getAddress();
+
             require(resolve(multicast.group()).isMulticastAddress(), multicast.group() + " is not a multicast address");
-            require(group[group.length - 1] % 2 != 0, "mcastaddr is " + multicast.group() + ", last octet must be odd");
+            require(multicast.ttl() >= 0 && multicast.ttl() <= 255, "ttl is " + multicast.ttl() + ", must be 0..255");
             require(
                     multicast.port() >= 1 && multicast.port() <= 65535 && multicast.port() != port,
                     "multicast port is " + multicast.port() + ", must be 1..65535 and not " + port);

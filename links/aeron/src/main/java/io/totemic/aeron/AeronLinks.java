@@ -10,8 +10,8 @@ import io.aeron.logbuffer.Header;
 import io.totemic.aeron.LinkCounters.Counter;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.FrameCounts;
@@ -21,6 +21,7 @@ import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PortTakenException;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -51,6 +52,9 @@ import org.slf4j.Logger;
  * <p>Created by any thread, then called only by the loop; {@link #counters()} and {@link #wake()} by any thread.
  */
 public final class AeronLinks implements Links {
+
+    /** Stands before the address in a {@linkplain #refusalOf refusal} if this host lacks the address. */
+    public static final String NO_INTERFACE = "no interface of this host has ";
 
     private static final Logger LOG = NodeLoggers.get(AeronLinks.class);
     private static final int DATA = 1;
@@ -130,7 +134,7 @@ public final class AeronLinks implements Links {
     public void onCapabilities(final NodeId peer, final Capabilities capabilities) {
         final Integer number = peers.get(peer);
         if (number != null) {
-            port.monitor().onProves(number, capabilities.has(Capability.PROVEN_PINGS));
+            port.onCapabilities(number, capabilities);
         }
     }
 
@@ -184,16 +188,29 @@ public final class AeronLinks implements Links {
     public static Optional<String> refusalOf(
             final String host, final int port, final Predicate<InetSocketAddress> isHeld) {
         try (DatagramChannel socket = DatagramChannel.open()) {
-            final InetAddress own = PeerAddresses.ownAmong(List.of(InetAddress.getAllByName(host)));
-            final InetSocketAddress wanted = new InetSocketAddress(own, port);
-            // A port stays held when its address is taken from the host.
-            socket.bind(isHeld.test(wanted) ? new InetSocketAddress(own, 0) : wanted);
+            final InetAddress own = ownAddressOf(host);
+            final HostInterface carrier;
+            try (InterfaceWatch watch =
+                    new InterfaceWatch(own, host.replaceFirst("[^%]*%?", ""), HostInterface::having)) {
+                carrier = watch.current().orElseThrow(() -> new BindException(NO_INTERFACE + Shown.address(own)));
+            }
+            final InetSocketAddress wanted = new InetSocketAddress(carrier.scope(own), port);
+            socket.bind(isHeld.test(wanted) ? new InetSocketAddress(wanted.getAddress(), 0) : wanted);
             return Optional.empty();
         } catch (final UnknownHostException unknown) {
             return Optional.of("cannot resolve " + host);
         } catch (final IOException | UnsupportedAddressTypeException refused) {
             return Optional.of("cannot listen at " + host + ", UDP port " + port + ": " + refused.getMessage());
         }
+    }
+
+    /**
+     * The address at which a node with this name or literal would listen on this host. May wait for a name server.
+     *
+     * @throws UnknownHostException if the name cannot be resolved
+     */
+    public static InetAddress ownAddressOf(final String host) throws UnknownHostException {
+        return PeerAddresses.ownAmong(List.of(InetAddress.getAllByName(host)));
     }
 
     /** Maximum length of a data frame in bytes. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.protocol.Capability;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -17,20 +18,35 @@ public sealed interface DataDestination {
     /**
      * One datagram for each frame, to a multicast group that all nodes join.
      *
-     * @param group IPv4 or IPv6 multicast address with an odd last octet; Aeron uses the next, even address for control
+     * @param group IPv4 or IPv6 multicast address
      * @param port UDP port of the group, 1..65535; must differ from the node's own port, because the group's socket is
      *     bound to all addresses of the host and shared by its nodes
+     * @param ttl time to live of the datagrams, 0..255
      */
-    record Multicast(String group, int port) implements DataDestination {
+    record Multicast(String group, int port, int ttl) implements DataDestination {
 
-        InetSocketAddress dataAddress() {
+        /** A group within one subnet. */
+        public Multicast(final String group, final int port) {
+            this(group, port, 1);
+        }
+
+        InetSocketAddress address() {
             return new InetSocketAddress(AeronLinkSettings.resolve(group), port);
         }
 
-        /** Where receivers of older builds send their reports. */
-        InetSocketAddress controlAddress() {
+        /** Where builds without {@link Capability#CONFIGURED_GROUP} have their data: the last octet is made odd. */
+        InetSocketAddress olderDataAddress() {
+            return aboveOdd(0);
+        }
+
+        /** Where such builds may send their reports. */
+        InetSocketAddress olderReportAddress() {
+            return aboveOdd(1);
+        }
+
+        private InetSocketAddress aboveOdd(final int distance) {
             final byte[] address = AeronLinkSettings.resolve(group).getAddress();
-            address[address.length - 1]++;
+            address[address.length - 1] = (byte) ((address[address.length - 1] | 1) + distance);
             try {
                 return new InetSocketAddress(InetAddress.getByAddress(address), port);
             } catch (final UnknownHostException impossible) {

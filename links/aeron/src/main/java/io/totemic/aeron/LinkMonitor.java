@@ -28,6 +28,8 @@ import org.slf4j.Logger;
 final class LinkMonitor {
     private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
 
+    private static final String UNSTEADY = "it loses packets again and again; check its cables, cards and switches";
+
     /** What is known and was reported of one peer. Sets of links have a bit for each number. */
     private static final class Peer {
         private final LinkChoice choice;
@@ -180,9 +182,14 @@ final class LinkMonitor {
 
     private String problem(final UdpLink link, final int node, final long nowNs) {
         if (state(link, node, nowNs) != LinkStatus.State.DOWN) {
-            return groupProblems.apply(node);
+            return link.isPinged() && choice(node).health(link.number()).isUnsteady(nowNs)
+                    ? UNSTEADY
+                    : groupProblems.apply(node);
         }
-        return link.paths() == null ? "" : link.paths().problem(node, nowNs);
+        final String ofAddresses = link.addressProblem(node);
+        return !ofAddresses.isEmpty() || link.paths() == null
+                ? ofAddresses
+                : link.paths().problem(node, nowNs);
     }
 
     private LinkStatus.State state(final UdpLink link, final int node, final long nowNs) {

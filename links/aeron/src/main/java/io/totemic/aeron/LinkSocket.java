@@ -5,7 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.aeron.LinkCounters.Counter;
-import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import io.totemic.totem.link.PortTakenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,18 +13,15 @@ import java.net.BindException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
-import org.slf4j.Logger;
 
 /**
  * The one UDP port of a node on a link. Everything is sent from it and received on it, so a firewall that passes this
@@ -42,8 +39,6 @@ final class LinkSocket implements AutoCloseable {
     /** The kernel did not accept the batch, but may accept each datagram by itself. */
     static final int NOT_CUT = -2;
 
-    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
-
     /** The former address is kept until nothing has arrived there for this time: not all nodes may know the new one. */
     static final long FORMER_KEPT_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -52,7 +47,7 @@ final class LinkSocket implements AutoCloseable {
     private final LinkCounters counters;
     private final SocketWatch watch;
     private DatagramChannel socket;
-    private DatagramChannel group;
+    private GroupSocket group;
     private DatagramChannel former;
     private InetSocketAddress formerOwn;
     private long formerUntilNs;
@@ -64,7 +59,6 @@ final class LinkSocket implements AutoCloseable {
 
     private int lastSource;
     private int segmentBytes;
-    private boolean isWaitReported;
 
     LinkSocket(
             final AeronLinkSettings settings,
@@ -92,7 +86,7 @@ final class LinkSocket implements AutoCloseable {
     }
 
     /**
-     * Opens the port if this host has the address; otherwise logs that once and returns false. If the port was open at
+     * Opens the port if this host has the address; otherwise returns false. If the port was open at
      * another address, frames are received there too for some time, because peers may still send to it.
      *
      * @throws PortTakenException if another process has the port
@@ -104,18 +98,16 @@ final class LinkSocket implements AutoCloseable {
         }
         final boolean isIpv6 = address.getAddress() instanceof Inet6Address;
         DatagramChannel opened = null;
+        GroupSocket joined = null;
         try {
             opened = DatagramChannel.open(isIpv6 ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET);
-            opened.configureBlocking(false);
-            setBuffers(opened);
+            prepare(opened);
             LinuxSocketOptions.neverFragment(opened, isIpv6);
-            if (offload.isOn()) {
-                LinuxSocketOptions.joinSegments(opened);
-            }
             opened.bind(address);
             if (settings.dataDestination() instanceof DataDestination.Multicast multicast) {
-                final DatagramChannel joined = join(opened, address, multicast);
-                watch.add(joined);
+                joined = new GroupSocket(multicast, address.getAddress(), opened);
+                prepare(joined.channel());
+                watch.add(joined.channel());
                 CloseHelper.quietClose(group);
                 group = joined;
             }
@@ -127,29 +119,25 @@ final class LinkSocket implements AutoCloseable {
             socket = opened;
             own = address;
             segmentBytes = 0;
-            isWaitReported = false;
+
             findSources();
             return true;
         } catch (final BindException refused) {
-            CloseHelper.quietCloseAll(opened);
+            CloseHelper.quietCloseAll(opened, joined);
             if (isHere(address.getAddress())) {
-                throw new PortTakenException(address.getAddress().getHostAddress(), address.getPort(), refused);
-            }
-            if (!isWaitReported) {
-                isWaitReported = true;
-                LOG.warn(
-                        "No interface of this host has this node's address {} yet; the node waits for it",
-                        address.getAddress().getHostAddress());
+                throw new PortTakenException(Shown.address(address.getAddress()), address.getPort(), refused);
             }
             return false;
         } catch (final IOException failure) {
-            CloseHelper.quietCloseAll(opened);
+            CloseHelper.quietCloseAll(opened, joined);
             throw new UncheckedIOException("cannot open a UDP socket", failure);
         }
     }
 
     private void findSources() {
-        sources = Stream.of(socket, group, former).filter(Objects::nonNull).toArray(DatagramChannel[]::new);
+        sources = Stream.of(socket, group == null ? null : group.channel(), former)
+                .filter(Objects::nonNull)
+                .toArray(DatagramChannel[]::new);
         watch.forgetClosed();
     }
 
@@ -172,50 +160,40 @@ final class LinkSocket implements AutoCloseable {
         findSources();
     }
 
-    /** Whether this host has the address, so that some port can be bound there. */
+    /** Whether an interface of this host has the address, and some port can be bound there. */
     static boolean isHere(final InetAddress address) {
         try (DatagramChannel any = DatagramChannel.open(
                 address instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET)) {
             any.bind(new InetSocketAddress(address, 0));
-            return true;
+            return !HostInterface.having(address).isEmpty();
         } catch (final IOException | UnsupportedOperationException refused) {
             return false;
         }
     }
 
-    private void setBuffers(final DatagramChannel opened) throws IOException {
+    private void prepare(final DatagramChannel opened) throws IOException {
+        opened.configureBlocking(false);
+        if (offload.isOn()) {
+            LinuxSocketOptions.joinSegments(opened);
+        }
         ReceiveBuffer.set(opened, settings.receiveBufferBytes());
         opened.setOption(StandardSocketOptions.SO_SNDBUF, settings.sendBufferBytes());
     }
 
-    private DatagramChannel join(
-            final DatagramChannel sender, final InetSocketAddress own, final DataDestination.Multicast multicast)
-            throws IOException {
-        final NetworkInterface network = interfaceOf(own.getAddress());
-        sender.setOption(StandardSocketOptions.IP_MULTICAST_IF, network);
-        final InetSocketAddress data = multicast.dataAddress();
-        final DatagramChannel joined = DatagramChannel.open(
-                data.getAddress() instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET);
-        joined.configureBlocking(false);
-        setBuffers(joined);
-        if (offload.isOn()) {
-            LinuxSocketOptions.joinSegments(joined);
+    /** See {@link GroupSocket#receiveOlderBuilds}. A failure is counted, and the next call tries again. */
+    void receiveOlderBuilds(final boolean isNeeded) {
+        try {
+            if (group != null) {
+                group.receiveOlderBuilds(isNeeded);
+            }
+        } catch (final IOException failure) {
+            counters.increment(Counter.SOCKET_ERRORS);
         }
-        // All nodes of a host share the port of the group.
-        joined.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-        joined.bind(new InetSocketAddress(data.getPort()));
-        for (final InetSocketAddress each : List.of(data, multicast.controlAddress())) {
-            joined.join(each.getAddress(), network);
-        }
-        return joined;
     }
 
-    private static NetworkInterface interfaceOf(final InetAddress own) throws IOException {
-        final NetworkInterface network = NetworkInterface.getByInetAddress(own);
-        // 127.0.0.2 and above are not the address of any interface.
-        return network == null && own.isLoopbackAddress()
-                ? NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress())
-                : network;
+    /** Whether the kernel has tied the open port to the index of an interface. */
+    boolean isTiedToInterface() {
+        return isOpen() && (group != null || HostInterface.isNeededFor(own.getAddress()));
     }
 
     /** Receives one datagram, or several that were joined. Returns the source, or null if there is none. */

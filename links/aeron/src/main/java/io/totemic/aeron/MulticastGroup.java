@@ -4,37 +4,86 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.core.GroupHearing;
 import io.totemic.totem.link.core.LinkHealth;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.slf4j.Logger;
 
 /**
  * Sends data to the multicast group, and finds the peers that do not receive it there, as behind a switch that snoops
- * IGMP without a querier. It pings the group, and peers answer by unicast. Called only by the loop.
+ * IGMP without a querier. It pings the group, and peers answer by unicast.
+ *
+ * <p>Older builds know only groups with an odd last octet, and send reports to the group after that. These groups are
+ * used while a peer of such a build is heard. Called only by the loop.
  */
 final class MulticastGroup {
+    private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final long PROBE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final InetSocketAddress address;
+    private final DataDestination.Multicast multicast;
     private final LinkMonitor monitor;
     private final ProbeFrames frames;
     private final long number;
     private final SentPings pings = new SentPings();
     private final List<GroupHearing> hearings = new ArrayList<>();
+    private final BitSet olderPeers = new BitSet();
+    private boolean isOlderPeerHeard;
+    private InetSocketAddress address;
     private long nextProbeNs = System.nanoTime();
     private int longestSentBytes;
 
-    MulticastGroup(final InetSocketAddress address, final LinkMonitor monitor) {
-        this.address = address;
+    MulticastGroup(final DataDestination.Multicast multicast, final LinkMonitor monitor) {
+        this.multicast = multicast;
+        this.address = multicast.address();
         this.monitor = monitor;
         frames = monitor.frames();
         number = frames.draw();
+        logGroup();
+    }
+
+    private void logGroup() {
+        LOG.info(
+                "Data goes to the multicast group {}, UDP port {}, with ttl {}",
+                Shown.address(address.getAddress()),
+                address.getPort(),
+                multicast.ttl());
+    }
+
+    /** The peer with this number has said whether its build is an older one. */
+    void onBuild(final UdpLink link, final int node, final boolean isOlder) {
+        olderPeers.set(node, isOlder);
+        chooseGroups(link);
+    }
+
+    private void chooseGroups(final UdpLink link) {
+        final OptionalInt older = olderPeers.stream()
+                .filter(node -> link.addresses().isPeer(node) && link.isHeard(node))
+                .findFirst();
+        link.socket().receiveOlderBuilds(older.isPresent());
+        if (older.isPresent() == isOlderPeerHeard) {
+            return;
+        }
+        isOlderPeerHeard = older.isPresent();
+        address = isOlderPeerHeard ? multicast.olderDataAddress() : multicast.address();
+        if (isOlderPeerHeard) {
+            LOG.info(
+                    "Node {} runs an older build, so data goes to the multicast group {}, and its reports may go to {}",
+                    link.addresses().node(older.getAsInt()),
+                    Shown.address(address.getAddress()),
+                    Shown.address(multicast.olderReportAddress().getAddress()));
+        } else {
+            logGroup();
+        }
     }
 
     private GroupHearing hearing(final int node) {
@@ -62,8 +111,9 @@ final class MulticastGroup {
     String problem(final int node) {
         return hearing(node).isDeaf()
                 ? "the node does not receive the multicast group "
-                        + address.getAddress().getHostAddress()
-                        + ", so data is sent to it by unicast; check its firewall, and IGMP snooping on the switch"
+                        + Shown.address(address.getAddress())
+                        + ", so data is sent to it by unicast; check its firewall, IGMP snooping on the switch, and"
+                        + " ttl if there is a router between the nodes"
                 : "";
     }
 
@@ -73,6 +123,7 @@ final class MulticastGroup {
             return;
         }
         nextProbeNs = nowNs + PROBE_NS;
+        chooseGroups(link);
         for (int node = 0; node < link.addresses().numbers(); node++) {
             hearing(node).onProbe(link.isHeard(node) && link.paths().isProven(node, nowNs));
             longestSentBytes = needsCopy(link, node) ? datagramBytes : longestSentBytes;

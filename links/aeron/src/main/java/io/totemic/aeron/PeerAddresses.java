@@ -6,7 +6,7 @@ package io.totemic.aeron;
 
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
-import java.net.Inet6Address;
+import io.totemic.protocol.Shown;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -108,6 +108,18 @@ final class PeerAddresses implements AutoCloseable {
             former.remove(address);
             known = address;
             next = null;
+        }
+
+        /** Lets a link-local address lead through this interface. */
+        synchronized void scope(final HostInterface carrier) {
+            known = scoped(known, carrier);
+            elsewhere = scoped(elsewhere, carrier);
+        }
+
+        private static InetSocketAddress scoped(final InetSocketAddress address, final HostInterface carrier) {
+            return address == null || !HostInterface.isNeededFor(address.getAddress())
+                    ? address
+                    : new InetSocketAddress(carrier.scope(address.getAddress()), address.getPort());
         }
 
         boolean isName() {
@@ -240,6 +252,22 @@ final class PeerAddresses implements AutoCloseable {
         return entries[self].known;
     }
 
+    /** What follows the {@code %} in this node's address, as in {@code fe80::1%eth1}; empty if there is none. */
+    String ownZone() {
+        return entries[self].host.replaceFirst("[^%]*%?", "");
+    }
+
+    /** This interface has this node's address now. If that is link-local, the peers are reached through it too. */
+    void scope(final HostInterface carrier) {
+        if (isLinkLocal()) {
+            Stream.of(entries).forEach(entry -> entry.scope(carrier));
+        }
+    }
+
+    private boolean isLinkLocal() {
+        return own() != null && HostInterface.isNeededFor(own().getAddress());
+    }
+
     /**
      * Where to send to the node with this number; null while that is not known, or if the node was removed. A peer that
      * is heard only from another address than the nodelist has, may have moved while this node was away.
@@ -253,6 +281,10 @@ final class PeerAddresses implements AutoCloseable {
     /** The address for what is to be sent to {@code address}: another one if the node with this number has moved. */
     InetSocketAddress replacing(final int number, final InetSocketAddress address) {
         final Entry entry = entries[number];
+        if (address.equals(entry.known)) {
+            // Equal link-local addresses may still differ in the index of their interface.
+            return entry.known;
+        }
         return !entry.former.isEmpty() && entry.former.contains(address) ? of(number) : address;
     }
 
@@ -336,7 +368,9 @@ final class PeerAddresses implements AutoCloseable {
 
     private void lookUp(final Entry entry) {
         try {
-            final List<InetAddress> candidates = names.lookUp(entry.host);
+            // The interface in a peer's address is that of the peer, and may have another name here.
+            final List<InetAddress> candidates = names.lookUp(
+                    isLinkLocal() && !entry.node.equals(node(self)) ? entry.host.replaceFirst("%.*", "") : entry.host);
             final InetSocketAddress found = new InetSocketAddress(
                     entry.node.equals(node(self)) ? ownAmong(candidates) : choose(candidates), port);
             final InetSocketAddress before = entry.known;
@@ -351,7 +385,7 @@ final class PeerAddresses implements AutoCloseable {
                         "{}, the address of node {}, resolves to {}",
                         entry.host,
                         entry.node,
-                        found.getAddress().getHostAddress());
+                        Shown.address(found.getAddress()));
             }
             entry.isResolved = true;
         } catch (final UnknownHostException unknown) {
@@ -363,8 +397,8 @@ final class PeerAddresses implements AutoCloseable {
     }
 
     private static void logMove(final Entry entry, final InetSocketAddress before, final InetSocketAddress found) {
-        final String from = before.getAddress().getHostAddress();
-        final String to = found.getAddress().getHostAddress();
+        final String from = Shown.address(before.getAddress());
+        final String to = Shown.address(found.getAddress());
         if (entry.isResolved) {
             LOG.info(
                     "Node {} is not heard; its name {} now resolves to {} instead of {}",
@@ -377,27 +411,16 @@ final class PeerAddresses implements AutoCloseable {
         }
     }
 
-    /** The first address of this node's family. A link-local address without an interface gets that of this node. */
+    /** The first address of this node's family. */
     private InetAddress choose(final List<InetAddress> candidates) {
         final InetSocketAddress own = own();
         if (own == null) {
             return candidates.get(0);
         }
-        final InetAddress chosen = candidates.stream()
+        return candidates.stream()
                 .filter(each -> each.getClass() == own.getAddress().getClass())
                 .findFirst()
                 .orElse(candidates.get(0));
-        if (chosen instanceof Inet6Address peer
-                && peer.isLinkLocalAddress()
-                && peer.getScopeId() == 0
-                && own.getAddress() instanceof Inet6Address here) {
-            try {
-                return Inet6Address.getByAddress(null, peer.getAddress(), here.getScopeId());
-            } catch (final UnknownHostException impossible) {
-                throw new IllegalStateException(impossible);
-            }
-        }
-        return chosen;
     }
 
     /** Warns if the name of this node means a loopback address; Debian maps a host's own name to 127.0.1.1. */
@@ -408,7 +431,7 @@ final class PeerAddresses implements AutoCloseable {
                     "{}, the address of this node, resolves to {}, which no other host can reach: put the real"
                             + " address into /etc/hosts or the nodelist",
                     current[self].host,
-                    current[self].known.getAddress().getHostAddress());
+                    Shown.address(current[self].known.getAddress()));
         }
     }
 

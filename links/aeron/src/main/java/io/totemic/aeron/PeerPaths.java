@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import io.totemic.protocol.crypto.PingProof;
 import io.totemic.totem.link.LinkStatus.Kind;
 import io.totemic.totem.link.core.LinkHealth;
@@ -31,9 +32,9 @@ final class PeerPaths {
 
     /** What is known of one peer. */
     private static final class Peer {
-        private final PathSearch search;
         private final SentPings pings = new SentPings();
         private final long number;
+        private PathSearch search;
         private boolean isHeard;
         private long heardNs;
         private boolean isAtItsAddress;
@@ -55,10 +56,11 @@ final class PeerPaths {
     private final UdpLink link;
     private final LinkMonitor monitor;
     private final ProbeFrames frames;
-    private final int limitBytes;
     private final int headerBytes;
+    private int limitBytes;
     private Peer[] peers = {};
     private long nextTickNs;
+    private long blameFromNs;
     private int usableBytes;
 
     /**
@@ -78,10 +80,33 @@ final class PeerPaths {
         this.frames = monitor.frames();
         this.addresses = link.addresses();
         this.socket = socket;
-        this.limitBytes = limitBytes / PathSearch.STEP_BYTES * PathSearch.STEP_BYTES;
+        this.limitBytes = rounded(limitBytes);
         this.headerBytes = headerBytes;
         this.nextTickNs = System.nanoTime();
+        this.blameFromNs = nextTickNs;
         change();
+    }
+
+    private static int rounded(final int bytes) {
+        return Math.max(1, bytes / PathSearch.STEP_BYTES) * PathSearch.STEP_BYTES;
+    }
+
+    int headerBytes() {
+        return headerBytes;
+    }
+
+    /** Sets the longest datagram that this host sends. If that is a change, searches again and returns true. */
+    boolean limitTo(final int bytes) {
+        if (rounded(bytes) == limitBytes) {
+            return false;
+        }
+        limitBytes = rounded(bytes);
+        for (final Peer peer : peers) {
+            peer.search = new PathSearch(limitBytes, System.nanoTime());
+            peer.reportedBytes = 0;
+        }
+        usableBytes = narrowest();
+        return true;
     }
 
     /** The nodelist has changed. What is known of nodes that were added or removed is forgotten. */
@@ -188,10 +213,16 @@ final class PeerPaths {
                 continue;
             }
             for (final int bytes : peer.search.ask(nowNs)) {
-                link.meter(node)
-                        .onSent(Kind.PMTU, 1, socket.send(frames.probe(bytes, peer.number), addresses.of(node)));
+                final int sent = socket.send(frames.probe(bytes, peer.number), addresses.of(node));
+                link.meter(node).onSent(Kind.PMTU, 1, sent);
+                if (sent == LinkSocket.NO_WAY) {
+                    // This host has refused the probe, perhaps for an MTU that the link does not know of yet.
+                    blameFromNs = nowNs + 2 * InterfaceWatch.INTERVAL_MAX_NS;
+                }
             }
-            tell(node, peer);
+            if (nowNs - blameFromNs >= 0) {
+                tell(node, peer);
+            }
         }
         usableBytes = narrowest();
     }
@@ -310,15 +341,19 @@ final class PeerPaths {
         }
         if (bytes < limitBytes) {
             LOG.warn(
-                    "Packets of more than {} bytes do not reach node {} ({}), though this host sends up to {}: using"
-                            + " shorter ones. Set the same MTU on all hosts, or netmtu: {}",
+                    "Packets of more than {} bytes do not reach node {} ({}) on link {}, though this host sends up to"
+                            + " {}: using shorter ones. Set the same MTU on all interfaces and switches of the link",
                     bytes + headerBytes,
                     addresses.node(node),
-                    addresses.of(node).getAddress().getHostAddress(),
-                    limitBytes + headerBytes,
-                    bytes + headerBytes);
+                    Shown.address(addresses.of(node).getAddress()),
+                    link.number(),
+                    limitBytes + headerBytes);
         } else if (peer.reportedBytes > 0) {
-            LOG.info("Packets of {} bytes reach node {} again", bytes + headerBytes, addresses.node(node));
+            LOG.info(
+                    "Packets of {} bytes reach node {} on link {} again",
+                    bytes + headerBytes,
+                    addresses.node(node),
+                    link.number());
         }
         peer.reportedBytes = bytes;
     }

@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -31,7 +32,7 @@ final class Strangers {
             LOG.warn(
                     "{} sends frames with the id of a node that is not in this nodelist: one of the two nodelists is"
                             + " out of date",
-                    source.getAddress().getHostAddress());
+                    Shown.address(source.getAddress()));
         }
     }
 
@@ -41,7 +42,7 @@ final class Strangers {
             LOG.warn(
                     "{} sends data that is not Totemic's to this node's port: another program, or Corosync, uses the"
                             + " same port",
-                    source.getAddress().getHostAddress());
+                    Shown.address(source.getAddress()));
         }
     }
 

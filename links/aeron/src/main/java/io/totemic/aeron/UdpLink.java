@@ -7,6 +7,7 @@ package io.totemic.aeron;
 import io.totemic.config.LinkConfig;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.PortTakenException;
 import java.io.UncheckedIOException;
@@ -16,11 +17,14 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.agrona.CloseHelper;
 import org.slf4j.Logger;
 
 /** One link: its socket, the addresses of the peers on it, and the paths to them. Called only by the loop. */
 final class UdpLink implements AutoCloseable {
     private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
+    private static final int ETHERNET_MTU_BYTES = 1500;
     private static final int IPV4_AND_UDP_HEADER_BYTES = 28;
     private static final int IPV6_AND_UDP_HEADER_BYTES = 48;
 
@@ -42,6 +46,12 @@ final class UdpLink implements AutoCloseable {
     private int segmentsAtOnce;
     private int refusedRows;
     private String refusal = "";
+    private InterfaceWatch interfaceWatch;
+
+    /** The interface at the last look; empty if none had this node's address. */
+    private Optional<HostInterface> carrier = Optional.empty();
+
+    private boolean isWaitReported;
 
     /**
      * A link whose port is not open yet.
@@ -141,8 +151,27 @@ final class UdpLink implements AutoCloseable {
         if (wanted == null) {
             return "the name of this node cannot be resolved";
         }
-        return "UDP port " + wanted.getPort() + " of " + wanted.getAddress().getHostAddress()
+        return "UDP port " + wanted.getPort() + " of " + Shown.address(wanted.getAddress())
                 + (refusal.isEmpty() ? " is not open: this host lacks that address" : refusal);
+    }
+
+    /** What is wrong with this node's end of the path to a peer, or with the pair of addresses; empty if nothing. */
+    String addressProblem(final int node) {
+        final InetSocketAddress own = addresses.own();
+        final InetSocketAddress peer = addresses.of(node);
+        if (isPinged && isWaitReported) {
+            return AeronLinks.NO_INTERFACE + Shown.address(own.getAddress()) + "; check " + addressKey();
+        }
+        if (own != null
+                && peer != null
+                && own.getAddress().getClass() != peer.getAddress().getClass()) {
+            return "one of the two nodes has an IPv4 address, and the other an IPv6 address; check " + addressKey();
+        }
+        return "";
+    }
+
+    private String addressKey() {
+        return "ring" + number() + "_addr";
     }
 
     /** Like {@link #open}, but goes on waiting if the port cannot be had. */
@@ -165,24 +194,80 @@ final class UdpLink implements AutoCloseable {
     }
 
     /**
-     * Opens the port, if this host has the address.
+     * Opens the port, if this host has the address, and follows changes of its interface.
      *
      * @throws PortTakenException if another process has the port
      */
     void open(final long nowNs) {
+        if (addresses.own() == null) {
+            return;
+        }
+        followInterface();
         final InetSocketAddress own = addresses.own();
-        if (own != null && !own.equals(socket.own()) && socket.open(own, nowNs)) {
+        if (!own.equals(socket.own()) && socket.open(own, nowNs)) {
+            if (carrier.isEmpty()) {
+                // The address may have come since the last look.
+                interfaceWatch.look();
+                carrier = interfaceWatch.current();
+            }
             refusal = "";
-            paths = pathsFrom(own.getAddress());
-            LOG.info("Listening at {}, UDP port {}", own.getAddress().getHostAddress(), own.getPort());
+            final int headerBytes =
+                    own.getAddress() instanceof Inet6Address ? IPV6_AND_UDP_HEADER_BYTES : IPV4_AND_UDP_HEADER_BYTES;
+            paths = new PeerPaths(this, socket, monitor, limitBytes(carrier, headerBytes), headerBytes);
+            LOG.info("Listening at {}, UDP port {}", Shown.address(own.getAddress()), own.getPort());
+        }
+        if (carrier.isEmpty() && !isWaitReported) {
+            LOG.warn(
+                    "No interface of this host has this node's address {} ({}); the node waits for it",
+                    Shown.address(own.getAddress()),
+                    addressKey());
+        }
+        isWaitReported = carrier.isEmpty();
+    }
+
+    /** Adapts addresses, socket and packets to the interface with this node's address. */
+    private void followInterface() {
+        final InetAddress own = addresses.own().getAddress();
+        if (interfaceWatch == null || !interfaceWatch.isFor(own, addresses.ownZone())) {
+            CloseHelper.quietClose(interfaceWatch);
+            interfaceWatch = new InterfaceWatch(own, addresses.ownZone(), host.interfaces());
+        }
+        final Optional<HostInterface> now = interfaceWatch.current();
+        now.ifPresent(addresses::scope);
+        if (now.isPresent() && addresses.own().equals(socket.own())) {
+            if (socket.isTiedToInterface()
+                    && !now.map(HostInterface::index).equals(carrier.map(HostInterface::index))) {
+                LOG.info(
+                        "{}, the interface of link {}, is back or new; its port is opened again",
+                        now.get().name(),
+                        number());
+                socket.close();
+            } else if (paths.limitTo(limitBytes(now, paths.headerBytes()))) {
+                logMtu(now.get());
+            }
+        }
+        carrier = now;
+    }
+
+    private void logMtu(final HostInterface now) {
+        if (carrier.filter(before -> before.mtuBytes() > now.mtuBytes()).isPresent()) {
+            LOG.warn(
+                    "The MTU of {}, this host's interface of link {}, has fallen from {} to {}: using shorter packets."
+                            + " Set the same MTU on all interfaces of the link",
+                    now.name(),
+                    number(),
+                    carrier.get().mtuBytes(),
+                    now.mtuBytes());
+        } else {
+            LOG.info(
+                    "The MTU of {}, this host's interface of link {}, is {} now", now.name(), number(), now.mtuBytes());
         }
     }
 
-    private PeerPaths pathsFrom(final InetAddress own) {
-        final int headerBytes = own instanceof Inet6Address ? IPV6_AND_UDP_HEADER_BYTES : IPV4_AND_UDP_HEADER_BYTES;
-        final int packetBytes = Math.min(host.interfaceMtuBytes().applyAsInt(own), settings.netmtuBytes());
-        return new PeerPaths(
-                this, socket, monitor, Math.min(packetBytes - headerBytes, settings.aeronMtuBytes()), headerBytes);
+    /** The longest datagram that this host sends in one piece, without the headers of IP and UDP. */
+    private int limitBytes(final Optional<HostInterface> carrier, final int headerBytes) {
+        final int mtuBytes = carrier.map(HostInterface::mtuBytes).orElse(ETHERNET_MTU_BYTES);
+        return Math.min(Math.min(mtuBytes, settings.netmtuBytes()) - headerBytes, settings.aeronMtuBytes());
     }
 
     /** Maximum number of datagrams that the kernel takes in one call. */
@@ -241,6 +326,7 @@ final class UdpLink implements AutoCloseable {
 
     @Override
     public void close() {
+        CloseHelper.quietClose(interfaceWatch);
         addresses.close();
         socket.close();
     }

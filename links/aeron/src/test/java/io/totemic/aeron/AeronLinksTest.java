@@ -387,9 +387,9 @@ final class AeronLinksTest {
     @Test
     void shouldRefuseSettingsThatAeronWouldMisread() {
         assertThatThrownBy(() ->
-                        LinkBench.settings(1, 2, 35426, WINDOW, new Multicast("239.20.90.2", 1), Optional.empty()))
+                        LinkBench.settings(1, 2, 35426, WINDOW, new Multicast("239.20.90.2", 1, 256), Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("odd");
+                .hasMessageContaining("ttl");
         assertThatThrownBy(() -> LinkBench.settings(5, 2, 35426, WINDOW, EACH, Optional.empty()))
                 .isInstanceOf(IllegalArgumentException.class);
         final AeronLinkSettings settings = LinkBench.settings(1, 2, 35426, 300_000, EACH, Optional.empty());

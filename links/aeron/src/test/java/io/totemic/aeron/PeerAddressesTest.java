@@ -176,4 +176,18 @@ final class PeerAddressesTest {
             assertThat(of(addresses, 1)).isEqualTo("127.0.0.2");
         }
     }
+
+    @Test
+    void shouldReachLinkLocalPeersThroughTheInterfaceThatThisNodeHasNow() {
+        try (PeerAddresses addresses = addresses("fe80::1%1", "fe80::2%named-otherwise-there")) {
+            final InetSocketAddress before = addresses.of(1);
+            addresses.scope(new HostInterface("eth1", 9, 1500));
+
+            assertThat(addresses.ownZone()).isEqualTo("1");
+            assertThat(of(addresses, 0)).endsWith(":1%9");
+            assertThat(of(addresses, 1)).endsWith(":2%9");
+            assertThat(addresses.replacing(1, before).getAddress().getHostAddress())
+                    .endsWith(":2%9");
+        }
+    }
 }

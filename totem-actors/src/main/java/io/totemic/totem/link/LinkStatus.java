@@ -5,6 +5,7 @@
 package io.totemic.totem.link;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,6 @@ public record LinkStatus(
 
     /** The peer's address in numeric form; empty while it is not known. */
     public String address() {
-        return target.map(known -> known.getAddress().getHostAddress()).orElse("");
+        return target.map(known -> Shown.address(known.getAddress())).orElse("");
     }
 }

@@ -30,6 +30,7 @@ public final class LinkHealth {
     }
 
     private final long[] sentNs = new long[REMEMBERED_PINGS];
+    private final LinkLapses lapses = new LinkLapses();
     private LinkConfig config;
     private State state = State.DOWN;
     private long lastPing;
@@ -43,6 +44,7 @@ public final class LinkHealth {
     private long backoffNs;
     private boolean wasUp;
     private boolean isResting;
+    private boolean isExcused;
 
     /** A link that is down until its first answer. */
     LinkHealth(final LinkConfig config) {
@@ -61,6 +63,11 @@ public final class LinkHealth {
     /** Whether the link has been silent for the timeout, and has not recovered since. */
     public boolean isDown() {
         return state == State.DOWN;
+    }
+
+    /** Whether the link has recently lost pings again and again, each time too briefly to be down. */
+    public boolean isUnsteady(final long nowNs) {
+        return lapses.isUnsteady(nowNs);
     }
 
     /** Whether no ping has been answered yet, and the first ones may still be. */
@@ -123,6 +130,11 @@ public final class LinkHealth {
                 || nowNs - sentNs[slot(ping)] > nanos(config.pingTimeoutMs())) {
             return -1;
         }
+        // A link that was down has been reported as that.
+        if (ping > lastAnswered + 1 && !isDown() && !isExcused) {
+            lapses.onGap(ping, !isUp(), nowNs);
+        }
+        isExcused = false;
         lastAnswered = ping;
         misses = 0;
         silentNs = 0;
@@ -156,6 +168,7 @@ public final class LinkHealth {
     /** The silence is the peer's, and is not held against the link. */
     void excuse() {
         backoffNs = 0;
+        isExcused = true;
     }
 
     private static int slot(final long ping) {

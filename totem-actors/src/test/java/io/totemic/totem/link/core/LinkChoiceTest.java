@@ -11,6 +11,7 @@ import io.totemic.config.LinkMode;
 import io.totemic.config.LinksConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -135,5 +136,54 @@ final class LinkChoiceTest {
 
         assertThat(pings[0]).isEqualTo(75);
         assertThat(pings[2]).isEqualTo(10);
+    }
+
+    private boolean isUnsteady(final int link) {
+        return choice.health(link).isUnsteady(nowNs);
+    }
+
+    /** Lets all links lose this share of their pings at random. */
+    private void runLossy(final int durationMs, final double share) {
+        final Random random = new Random(7);
+        for (int ms = 0; ms < durationMs; ms += 5) {
+            run(5, random.nextDouble() < share ? 0b100 : ALL);
+        }
+    }
+
+    @Test
+    void shouldFindALinkUnsteadyThatIsCutBrieflyAgainAndAgain() {
+        run(2000, ALL);
+        for (int cut = 1; cut <= 5; cut++) {
+            run(500, 0b110);
+            run(30_000, ALL);
+            assertThat(isUnsteady(0)).as("after cut %d", cut).isEqualTo(cut >= LinkLapses.DOUBTS);
+        }
+        assertThat(isUnsteady(1)).isFalse();
+
+        run(300_000, ALL);
+        assertThat(isUnsteady(0)).as("five minutes later").isFalse();
+    }
+
+    @Test
+    void shouldFindLinksUnsteadyThatLoseAFewPercent() {
+        runLossy(600_000, 0.001);
+        assertThat(isUnsteady(0) || isUnsteady(1)).isFalse();
+
+        runLossy(300_000, 0.05);
+        assertThat(isUnsteady(0)).as("in use").isTrue();
+        assertThat(isUnsteady(1)).as("on standby").isTrue();
+        assertThat(isUnsteady(2)).isFalse();
+    }
+
+    @Test
+    void shouldNotBlameLinksForAPeerThatIsAwayNorForBeingDown() {
+        run(2000, ALL);
+        for (int time = 0; time < 10; time++) {
+            run(800, 0);
+            run(20_000, ALL);
+            run(3000, 0b110);
+            run(20_000, ALL);
+        }
+        assertThat(isUnsteady(0) || isUnsteady(1) || isUnsteady(2)).isFalse();
     }
 }
