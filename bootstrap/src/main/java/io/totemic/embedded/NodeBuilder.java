@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
+import io.totemic.node.HostName;
 import io.totemic.node.Libraries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +85,7 @@ public final class NodeBuilder {
         return this;
     }
 
-    /** Which of the peers this node is. Needed unless exactly one has an address of this host. */
+    /** Which of the peers this node is. Needed unless exactly one has the name or else an address of this host. */
     public NodeBuilder self(final String address) {
         self = address;
         return this;
@@ -317,6 +318,10 @@ public final class NodeBuilder {
     }
 
     private int ownId() {
+        final List<Integer> named = HostName.ofThisHost().among(peers.keySet(), id -> peers.get(id));
+        if (self == null && named.size() == 1) {
+            return named.get(0);
+        }
         final List<Integer> own = peers.keySet().stream()
                 .filter(id -> self == null ? isOfThisHost(peers.get(id)) : self.equals(peers.get(id)))
                 .toList();

@@ -6,6 +6,7 @@ package io.totemic.daemon;
 
 import io.totemic.protocol.Shown;
 import java.io.PrintWriter;
+import java.util.List;
 
 /** Prints what {@code totemic doctor} finds, and counts it. */
 final class Diagnosis {
@@ -33,6 +34,11 @@ final class Diagnosis {
         obstacles++;
         print("OBSTACLE", topic, finding);
         print("", "", "remedy: " + remedy);
+    }
+
+    /** Prints lines that are to be copied, so without a margin. */
+    void quote(final List<String> lines) {
+        lines.forEach(line -> out.println(Shown.text(line)));
     }
 
     private void print(final String verdict, final String topic, final String text) {

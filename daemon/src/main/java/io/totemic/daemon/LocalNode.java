@@ -6,11 +6,14 @@ package io.totemic.daemon;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
+import io.totemic.node.HostName;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -18,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Determines which node of the nodelist runs on this host: the one that was named, or the only one with an address or
- * the name of this host.
+ * Determines which node of the nodelist runs on this host: the one that was named, else the one with the name of this
+ * host, else the only one with an address of this host.
  *
  * <p>Source: corosync.conf(5), nodelist.
  */
@@ -29,9 +32,12 @@ final class LocalNode {
 
     private final String configFile;
     private final ClusterConfig config;
-    private final Predicate<NodeConfig> isHere;
+    private final HostName host;
+    private final Predicate<String> isHere;
 
-    private LocalNode(final String configFile, final ClusterConfig config, final Predicate<NodeConfig> isHere) {
+    private LocalNode(
+            final String configFile, final ClusterConfig config, final HostName host, final Predicate<String> isHere) {
+        this.host = host;
         this.configFile = configFile;
         this.config = Objects.requireNonNull(config, "config");
         this.isHere = isHere;
@@ -39,12 +45,12 @@ final class LocalNode {
 
     /** Checks the network interfaces and the name of this host. */
     static LocalNode of(final String configFile, final ClusterConfig config) {
-        return new LocalNode(configFile, config, LocalNode::isOnThisHost);
+        return new LocalNode(configFile, config, HostName.ofThisHost(), LocalNode::isLocal);
     }
 
-    /** For tests: {@code isHere} decides which nodes run on this host. */
-    static LocalNode of(final ClusterConfig config, final Predicate<NodeConfig> isHere) {
-        return new LocalNode("corosync.conf", config, isHere);
+    /** For tests: {@code isHere} decides which addresses of the nodelist this host has. */
+    static LocalNode of(final ClusterConfig config, final HostName host, final Predicate<String> isHere) {
+        return new LocalNode("corosync.conf", config, host, isHere);
     }
 
     /**
@@ -65,7 +71,7 @@ final class LocalNode {
     }
 
     /**
-     * The only node that has an address or the name of this host.
+     * The only node that has the name of this host, or else an address of it.
      *
      * @throws StartFailure if there is none or more than one
      */
@@ -76,7 +82,7 @@ final class LocalNode {
         }
         if (here.size() > 1) {
             throw refused("nodelist has several nodes with an address of this host, select one with --node-id: "
-                    + list(here));
+                    + here.stream().map(this::withReason).collect(Collectors.joining(", ")));
         }
         return here.get(0).nodeId();
     }
@@ -98,7 +104,49 @@ final class LocalNode {
     }
 
     private List<NodeConfig> here() {
-        return config.nodeList().nodes().stream().filter(isHere).toList();
+        final List<NodeConfig> named = host.among(config.nodeList().nodes(), LocalNode::nameOf);
+        if (named.size() == 1) {
+            return named;
+        }
+        // The host db may be db.north or db.south. If it has the address of neither yet, the node waits.
+        final List<NodeConfig> addressed = config.nodeList().nodes().stream()
+                .filter(node -> !addressesHere(node).isEmpty())
+                .toList();
+        final List<NodeConfig> both = addressed.stream().filter(named::contains).toList();
+        return both.isEmpty() ? addressed : both;
+    }
+
+    private static String nameOf(final NodeConfig node) {
+        return node.name().isEmpty() ? node.address() : node.name();
+    }
+
+    private List<String> addressesHere(final NodeConfig node) {
+        return node.ringAddresses().stream()
+                .filter(address -> !address.isEmpty() && isHere.test(address))
+                .toList();
+    }
+
+    private String withReason(final NodeConfig node) {
+        return node.nodeId() + " (" + Shown.text(String.join(", ", addressesHere(node))) + ")";
+    }
+
+    /**
+     * One sentence for each address of this node that this host lacks although it has that of another node on the same
+     * link, as when two addresses were swapped. May wait for a name server.
+     */
+    List<String> mixUps(final NodeId self) {
+        final NodeConfig own = config.nodeList().find(self).orElseThrow();
+        final List<String> mixUps = new ArrayList<>();
+        for (final int link : config.links().numbers()) {
+            if (!isHere.test(own.addressOn(link))) {
+                config.nodeList().nodes().stream()
+                        .filter(node -> isHere.test(node.addressOn(link)))
+                        .forEach(other -> mixUps.add(Shown.text(configFile + ": ring" + link + "_addr of node " + self
+                                + " is " + own.addressOn(link) + ", but this host has " + other.addressOn(link)
+                                + ", which is listed for node " + other.nodeId())));
+            }
+        }
+        return mixUps;
     }
 
     private String noneHere() {
@@ -112,23 +160,6 @@ final class LocalNode {
 
     private static String list(final List<NodeConfig> nodes) {
         return nodes.stream().map(node -> node.nodeId().toString()).collect(Collectors.joining(", "));
-    }
-
-    private static boolean isOnThisHost(final NodeConfig node) {
-        try {
-            if (!node.name().isEmpty()
-                    && node.name().equals(InetAddress.getLocalHost().getHostName())) {
-                return true;
-            }
-        } catch (final UnknownHostException nameless) {
-            // Only the addresses are compared in that case.
-        }
-        for (final String address : node.ringAddresses()) {
-            if (!address.isEmpty() && isLocal(address)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean isLocal(final String address) {

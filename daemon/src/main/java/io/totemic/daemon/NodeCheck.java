@@ -34,6 +34,7 @@ record NodeCheck(Path configFile, Long nodeId, AccessSettings access) {
             NodeStart.check(access);
             final LocalNode local = LocalNode.of(configFile.toString(), config);
             final NodeId self = nodeId == null ? local.found() : local.named(nodeId);
+            local.mixUps(self).forEach(out::println);
             out.println(configFile + ": can be started as node " + self + " of "
                     + config.nodeList().nodes().size());
             out.flush();

@@ -8,12 +8,14 @@ import io.totemic.aeron.AeronLinks;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
+import io.totemic.config.ConfigProblem;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.LinkConfig;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
 import io.totemic.config.SubsystemLogging;
+import io.totemic.config.WrittenKeys;
 import io.totemic.daemon.state.StateInspection;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
@@ -28,6 +30,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,16 +44,15 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
     /** Settings without effect on which a cluster may depend, by a pattern of their keys, with the remedies. */
     private static final Map<String, String> MISSED = Map.of(
             ".*ring\\d_addr", "give all nodes an address on this link, and do not use multicast",
-            "totem\\.ip_version", "write addresses into the nodelist if the names have both families",
             "totem\\.interface\\.knet_transport", "let UDP through the firewall",
             "resources.*", "if Corosync feeds a watchdog, let systemd do that (RuntimeWatchdogSec)",
             "nozzle.*", "move what uses this device to a real interface");
 
     /** Examines the node with this id; with null, the one that has an address of this host. */
     void examine(final Long nodeId) {
-        final ParsedConfig parsed;
+        final String text;
         try {
-            parsed = CorosyncConfParser.parse(file.toString(), ConfigEdition.textOf(file));
+            text = ConfigEdition.textOf(file);
         } catch (final IOException | ConfigException unreadable) {
             diagnosis.obstacle(
                     "file",
@@ -58,21 +60,23 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                     "copy it from another node, or name it with --config");
             return;
         }
-        parsed.problems()
-                .forEach(problem -> diagnosis.obstacle(
-                        "file",
-                        problem.toString(),
-                        "correct it on all hosts; key, ports and state are checked after that"));
+        final ParsedConfig parsed = CorosyncConfParser.parse(file.toString(), text);
+        for (final ConfigProblem problem : parsed.problems()) {
+            diagnosis.obstacle(
+                    "file", problem.toString(), "correct it on all hosts; key, ports and state are checked after that");
+            diagnosis.quote(problem.correction());
+        }
         parsed.notices()
                 .forEach(notice -> MISSED.forEach((keys, remedy) -> {
-                    if (notice.key().matches(keys)) {
+                    if (notice.key().matches(keys) && notice.text().contains("has no effect")) {
                         diagnosis.warning("file", notice.toString(), remedy);
                     }
                 }));
-        parsed.config().ifPresent(config -> examine(config, nodeId));
+        parsed.config()
+                .ifPresent(config -> examine(config, nodeId, FamilyExamination.of(diagnosis, WrittenKeys.of(text))));
     }
 
-    private void examine(final ClusterConfig config, final Long nodeId) {
+    private void examine(final ClusterConfig config, final Long nodeId, final FamilyExamination families) {
 
         examineKey(config);
         try {
@@ -82,8 +86,9 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                     "file",
                     file + " has this host as node " + self + " of "
                             + config.nodeList().nodes().size());
+            local.mixUps(self).forEach(mixUp -> diagnosis.obstacle("file", mixUp, "correct the nodelist on all hosts"));
             for (final LinkConfig link : config.links().all()) {
-                examineAddresses(config, self, link);
+                examineAddresses(config, self, link, families);
             }
             examineState(config, self);
         } catch (final StartFailure unlisted) {
@@ -121,26 +126,35 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
         }
     }
 
-    private void examineAddresses(final ClusterConfig config, final NodeId self, final LinkConfig link) {
+    private void examineAddresses(
+            final ClusterConfig config, final NodeId self, final LinkConfig link, final FamilyExamination families) {
         final List<NodeConfig> onLoopback = new ArrayList<>();
+        final Map<String, List<InetAddress>> resolved = new LinkedHashMap<>();
+        InetAddress own = null;
         for (final NodeConfig node : config.nodeList().nodes()) {
             try {
-                if (Stream.of(InetAddress.getAllByName(node.addressOn(link.number())))
-                        .allMatch(InetAddress::isLoopbackAddress)) {
+                final String host = node.addressOn(link.number());
+                // The interface in a link-local address need not exist on this host, unless it is this node's.
+                resolved.put(host, List.of(InetAddress.getAllByName(host.replaceFirst("%.*", ""))));
+                if (resolved.get(host).stream().allMatch(InetAddress::isLoopbackAddress)) {
                     onLoopback.add(node);
                 }
                 if (node.nodeId().equals(self)) {
+                    own = AeronLinks.ownAddressOf(host.replaceFirst("%.*", ""));
                     final int port = link.port();
                     examinePort(
                             "udp",
                             port,
-                            AeronLinks.refusalOf(node.addressOn(link.number()), port),
+                            AeronLinks.refusalOf(host, port),
                             "correct the address, free the port, or set another mcastport on all hosts");
                 }
             } catch (final UnknownHostException unknown) {
                 diagnosis.obstacle(
                         "ports", node.addressOn(link.number()) + " cannot be resolved", "add it to /etc/hosts");
             }
+        }
+        if (own != null) {
+            families.examine(link.number(), own, resolved);
         }
         if (onLoopback.size() < config.nodeList().nodes().size()) {
             onLoopback.forEach(node -> diagnosis.obstacle(
@@ -172,7 +186,8 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
             return;
         }
         final List<String> holders = processes.holdersOf(protocol, port);
-        if (holders.equals(List.of("corosync"))) {
+        // The engine may hold the same port at another address.
+        if (holders.equals(List.of("corosync")) && !refusal.get().contains(AeronLinks.NO_INTERFACE)) {
             diagnosis.fine("ports", port + "/" + protocol + " is used by the cluster engine that runs now");
         } else {
             diagnosis.obstacle(

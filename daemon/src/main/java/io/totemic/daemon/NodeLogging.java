@@ -20,11 +20,10 @@ import io.totemic.config.SyslogFacility;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.ipc.linux.SystemLog;
 import io.totemic.log.NodeLoggers;
+import io.totemic.node.HostName;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -350,12 +349,11 @@ public final class NodeLogging {
     }
 
     private static String hostName() {
-        try {
-            final String name = InetAddress.getLocalHost().getHostName();
-            final int dot = name.indexOf('.');
-            return dot > 0 && !Character.isDigit(name.charAt(0)) ? name.substring(0, dot) : name;
-        } catch (final UnknownHostException nameless) {
+        final String name = HostName.ofThisHost().text();
+        if (name.isEmpty()) {
             return "localhost";
         }
+        final int dot = name.indexOf('.');
+        return dot > 0 && !Character.isDigit(name.charAt(0)) ? name.substring(0, dot) : name;
     }
 }
