@@ -133,12 +133,12 @@
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/src/main/etc/corosync.service</src>
-                  <dst>/lib/systemd/system/corosync.service</dst>
+                  <dst>/usr/share/totemic/systemd/corosync.service</dst>
                 </data>
                 <data>
                   <type>file</type>
                   <src>${project.basedir}/src/main/etc/corosync-notifyd.service</src>
-                  <dst>/lib/systemd/system/corosync-notifyd.service</dst>
+                  <dst>/usr/share/totemic/systemd/corosync-notifyd.service</dst>
                 </data>
                 <data>
                   <type>file</type>
