@@ -39,7 +39,7 @@ public record Build(String name, List<String> member, boolean isCurrent) {
      * A commit of the repository that the current build stands in, built in {@code directory}. Takes some minutes,
      * unless it was built there before.
      */
-    static Build of(final String commit, final Path directory) throws IOException, InterruptedException {
+    public static Build of(final String commit, final Path directory) throws IOException, InterruptedException {
         final Path home = homeOf(commit, directory);
         return new Build(commit, List.of(home.resolve("totemic").toString(), "bench", "member"), false);
     }

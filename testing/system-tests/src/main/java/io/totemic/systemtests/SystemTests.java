@@ -17,9 +17,14 @@ import io.totemic.systemtests.outages.SteadyScenario;
 import io.totemic.systemtests.people.BackupScenario;
 import io.totemic.systemtests.people.PeopleScenario;
 import io.totemic.systemtests.people.StateUpgradeScenario;
+import io.totemic.systemtests.sick.ClockStepScenario;
 import io.totemic.systemtests.sick.DisksScenario;
 import io.totemic.systemtests.sick.IdleLinksScenario;
+import io.totemic.systemtests.sick.InterfacesScenario;
 import io.totemic.systemtests.sick.LostGroupScenario;
+import io.totemic.systemtests.sick.MulticastScenario;
+import io.totemic.systemtests.sick.OneWayScenario;
+import io.totemic.systemtests.sick.SpareLinkScenario;
 import io.totemic.systemtests.sick.WrongLinkScenario;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -33,6 +38,7 @@ import picocli.CommandLine.Command;
             BackupScenario.class,
             BlackoutScenario.class,
             BudgetScenario.class,
+            ClockStepScenario.class,
             DisksScenario.class,
             DnsScenario.class,
             FirstMessageScenario.class,
@@ -44,12 +50,15 @@ import picocli.CommandLine.Command;
             HttpLoadScenario.class,
             IdleLinksScenario.class,
             IdleScenario.class,
+            InterfacesScenario.class,
             KillsScenario.class,
             LinksScenario.class,
             LossScenario.class,
             LostGroupScenario.class,
             MapFaultsScenario.class,
+            MulticastScenario.class,
             NetworksScenario.class,
+            OneWayScenario.class,
             OutagesScenario.class,
             PauseScenario.class,
             PeopleScenario.class,
@@ -59,6 +68,7 @@ import picocli.CommandLine.Command;
             RestartScenario.class,
             RollingScenario.class,
             SoakScenario.class,
+            SpareLinkScenario.class,
             StallScenario.class,
             StateUpgradeScenario.class,
             SteadyScenario.class,

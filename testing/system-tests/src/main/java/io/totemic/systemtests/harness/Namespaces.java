@@ -130,14 +130,25 @@ public final class Namespaces implements Hosts {
                 "link add %s mtu %d up type bridge stp_state 0 forward_delay 0 mcast_snooping 0",
                 bridge(link), mtuBytes);
         for (int node = 1; node <= nodes; node++) {
-            inSwitch(
-                    "link add %s mtu %d type veth peer name eth%d mtu %d netns %s",
-                    port(link, node), mtuBytes, link, mtuBytes, space(node));
-            run(node, "ip addr add " + addressOn(link, node) + "/24 dev eth" + link);
-            run(node, "ip link set eth" + link + " up");
-            inSwitch("link set %s master %s up", port(link, node), bridge(link));
+            addInterface(link, node, mtuBytes);
         }
         return this;
+    }
+
+    private void addInterface(final int link, final int node, final int mtuBytes) {
+        inSwitch(
+                "link add %s mtu %d type veth peer name eth%d mtu %d netns %s",
+                port(link, node), mtuBytes, link, mtuBytes, space(node));
+        run(node, "ip addr add " + addressOn(link, node) + "/24 dev eth" + link);
+        run(node, "ip link set eth" + link + " up");
+        inSwitch("link set %s master %s up", port(link, node), bridge(link));
+    }
+
+    /** Deletes an interface of a node, and after a pause creates one with the same name and IPv4 address. */
+    public void createAgain(final int link, final int node, final Duration pause) throws InterruptedException {
+        run(node, "ip link delete eth" + link);
+        Thread.sleep(pause.toMillis());
+        addInterface(link, node, ETHERNET_MTU_BYTES);
     }
 
     /** Cuts a node off one network, or ends that. */

@@ -114,6 +114,15 @@ public class Ring extends Cluster {
         return start(node, List.of(), Commands.totemic("node"), withHttp(node));
     }
 
+    /** Starts {@code totemic node} by way of the command {@code by}, and lets it find out which node it is. */
+    public final NodeProcess startUnnumberedNode(final int node, final List<String> by) {
+        return start(
+                node,
+                by,
+                Commands.totemic("node"),
+                List.of("--config", configurationOf(node).toString(), "--http", "127.0.0.1:" + options.httpPort(node)));
+    }
+
     /** Starts a member; {@code more} are options of {@code member}. */
     public final NodeProcess startMember(final int node, final String... more) {
         return startMember(node, List.of(), List.of(more));

@@ -41,6 +41,18 @@ abstract class SickScenario extends Scenario {
         report().claim(hasLogged(ring, node, text), "node %d logs '%s'", node, text);
     }
 
+    /** Claims that a node has logged no line with this text. */
+    final void claimNotLogged(final Ring ring, final int node, final String text) {
+        report().claim(!hasLogged(ring, node, text), "node %d does not log '%s'", node, text);
+    }
+
+    /** The output of {@code totemic status}, with its lines joined. */
+    final String status(final Ring ring, final int node) throws InterruptedException {
+        return ring.tool(node, "status", "--node", "127.0.0.1:" + options.httpPort(node))
+                .text()
+                .replaceAll("\\s+", " ");
+    }
+
     static boolean hasLogged(final Ring ring, final int node, final String text) {
         return ring.process(node).log().stream().anyMatch(line -> line.contains(text));
     }
