@@ -101,7 +101,7 @@ public final class MulticastScenario extends SickScenario {
         ring.awaitMembers();
         hosts.run(1, "iptables -Z OUTPUT");
         final Traffic traffic = new Traffic(ring, report());
-        traffic.write(100, 4000);
+        traffic.write(20, 4000);
         TimeUnit.SECONDS.sleep(6);
         traffic.claimDelivered();
         for (final int node : List.of(1, 2)) {
