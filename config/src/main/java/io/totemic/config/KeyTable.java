@@ -45,6 +45,7 @@ final class KeyTable {
             [totem]
             version | u32 | | | 2..2 | Version of the file format. Required.
             cluster_name | string | | | | Name of the cluster, from which the default multicast address is derived.
+            cluster_uuid | string | | | | Identifier that pcs draws for each new cluster. When it has changed, the service corosync sets its stored roster aside at its next start, unless the node has durable state.
             config_version | u64 | | 0 | 0..18446744073709551615 | Version of this file. A daemon ends if the first nodes that it meets have a higher one; a node in an application warns. 0 is not compared.
             token | u32 | ms | 3000 | 0, 1..1000000000 | Time without a token after which the token is considered lost; each node beyond the second adds token_coefficient. The effective value must be at least 30 ms. Too small: a short pause of a node or of the network breaks the ring. Too large: a failed node is detected late.
             token_coefficient | u32 | ms | 650 | 0..1000000000 | Added to token for each node beyond the second. Too small: large rings lose tokens under load. Too large: a failed node is detected late.
