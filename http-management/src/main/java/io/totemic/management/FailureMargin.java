@@ -12,9 +12,11 @@ import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Determines how many members may fail at once, whichever they are, before quorum is lost. */
 final class FailureMargin {
@@ -24,8 +26,14 @@ final class FailureMargin {
     /** The members, those with the most votes first. */
     private final List<NodeId> members;
 
-    private FailureMargin(final Quorum quorum, final QuorumStatus status) {
+    private final Function<PartitionForecast, Optional<QuorumExplanation>> decision;
+
+    private FailureMargin(
+            final Quorum quorum,
+            final QuorumStatus status,
+            final Function<PartitionForecast, Optional<QuorumExplanation>> decision) {
         this.quorum = quorum;
+        this.decision = decision;
         members = status.nodes().stream()
                 .filter(node -> status.members().contains(node.node()))
                 .sorted(Comparator.comparingInt(QuorumStatus.Node::votes).reversed())
@@ -36,7 +44,14 @@ final class FailureMargin {
     /** The number; empty if the node is not quorate or has no quorum provider. */
     static CompletionStage<OptionalInt> of(final Quorum quorum, final QuorumStatus status) {
         return status.verdict().isQuorate() && status.explanation().rule() != QuorumExplanation.Rule.NO_PROVIDER
-                ? new FailureMargin(quorum, status).above(0)
+                ? new FailureMargin(quorum, status, part -> Optional.of(part.atOnce())).above(0)
+                : CompletableFuture.completedFuture(OptionalInt.empty());
+    }
+
+    /** The number if the quorum device votes for those that remain; empty unless its vote is counted now. */
+    static CompletionStage<OptionalInt> withDevice(final Quorum quorum, final QuorumStatus status) {
+        return status.verdict().isQuorate() && status.explanation().deviceVotes() > 0
+                ? new FailureMargin(quorum, status, PartitionForecast::withDevice).above(0)
                 : CompletableFuture.completedFuture(OptionalInt.empty());
     }
 
@@ -53,9 +68,10 @@ final class FailureMargin {
     }
 
     /** With half of the votes, it depends on which nodes fail. */
-    private static boolean remainsQuorate(final List<PartitionForecast> parts) {
+    private boolean remainsQuorate(final List<PartitionForecast> parts) {
         return parts.stream()
-                .map(part -> part.atOnce().rule())
+                .flatMap(part -> decision.apply(part).stream())
+                .map(QuorumExplanation::rule)
                 .anyMatch(rule -> rule.grants() && rule != QuorumExplanation.Rule.TIE_BREAKER_HERE);
     }
 }

@@ -7,11 +7,14 @@ package io.totemic.management;
 import io.totemic.management.status.StatusPicture;
 import io.totemic.management.status.StatusSources;
 import io.totemic.management.status.StatusView;
+import io.totemic.protocol.QuorumStatus;
 import java.time.ZoneId;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 
 /** Asks a node for its {@link StatusView}. */
 final class NodeStatus {
+    private record Margins(OptionalInt mayFail, OptionalInt withDevice) {}
 
     private final ViewQuestion question;
     private final NodeParts node;
@@ -29,8 +32,10 @@ final class NodeStatus {
     }
 
     CompletionStage<StatusView> of(final NodeSnapshot snapshot) {
-        return question.offLoop(FailureMargin.of(node.quorum(), snapshot.view().quorum()))
-                .thenApply(mayFail -> StatusPicture.of(
+        final QuorumStatus quorum = snapshot.view().quorum();
+        return question.offLoop(FailureMargin.of(node.quorum(), quorum)
+                        .thenCombine(FailureMargin.withDevice(node.quorum(), quorum), Margins::new))
+                .thenApply(margins -> StatusPicture.of(
                         new StatusSources(
                                 cluster,
                                 snapshot.view(),
@@ -38,7 +43,8 @@ final class NodeStatus {
                                 snapshot.groups(),
                                 node.replicas().status(),
                                 snapshot.lease().remaining(),
-                                mayFail,
+                                margins.mayFail(),
+                                margins.withDevice(),
                                 node.journal().host().links().failed(),
                                 snapshot.sickNodes(node.replicas()),
                                 node.replicas().budget(),

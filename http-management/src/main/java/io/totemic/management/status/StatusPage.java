@@ -98,16 +98,28 @@ public final class StatusPage {
                     default -> "no" + sinceText() + ": ";
                 };
         text.line(TerminalText.PLAIN, TerminalText.INDENT, state + quorum.explanation());
-        if (quorum.mayFail() != null) {
+        if (quorum.mayFail() == null) {
+            return;
+        }
+        final boolean doesDeviceHelp =
+                quorum.mayFailWithDevice() != null && quorum.mayFailWithDevice() > quorum.mayFail();
+        if (quorum.mayFail() > 0 || !doesDeviceHelp) {
+            text.line(TerminalText.PLAIN, TerminalText.INDENT, margin(quorum.mayFail()));
+        }
+        if (doesDeviceHelp) {
             text.line(
                     TerminalText.PLAIN,
                     TerminalText.INDENT,
-                    switch (quorum.mayFail()) {
-                        case 0 -> "it may be lost with the next node that fails";
-                        case 1 -> "any one node may still fail";
-                        default -> "any " + quorum.mayFail() + " nodes may still fail at once";
-                    });
+                    margin(quorum.mayFailWithDevice()) + ", if the quorum device votes for the rest");
         }
+    }
+
+    private static String margin(final int mayFail) {
+        return switch (mayFail) {
+            case 0 -> "it may be lost with the next node that fails";
+            case 1 -> "any one node may still fail";
+            default -> "any " + mayFail + " nodes may still fail at once";
+        };
     }
 
     private String sinceText() {

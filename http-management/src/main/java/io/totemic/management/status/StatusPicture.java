@@ -131,7 +131,10 @@ public final class StatusPicture {
                 },
                 last == null || status.verdict().state() == QuorumVerdict.State.PENDING ? 0 : last.atMs(),
                 status.explanation().sentence(),
-                sources.mayFail().isPresent() ? sources.mayFail().getAsInt() : null);
+                sources.mayFail().isPresent() ? sources.mayFail().getAsInt() : null,
+                sources.mayFailWithDevice().isPresent()
+                        ? sources.mayFailWithDevice().getAsInt()
+                        : null);
     }
 
     private List<String> links() {

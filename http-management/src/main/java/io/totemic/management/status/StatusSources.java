@@ -24,6 +24,7 @@ import java.util.SortedMap;
  * @param cluster name of the cluster
  * @param lease how long quorum may be relied on
  * @param mayFail how many members may fail at once without a loss of quorum; empty if that is not known
+ * @param mayFailWithDevice the same if the quorum device votes for the others; empty unless it votes now
  * @param failedLinks links that are down while another one reaches their peer
  */
 public record StatusSources(
@@ -34,6 +35,7 @@ public record StatusSources(
         List<Replicas.Status> replicas,
         Duration lease,
         OptionalInt mayFail,
+        OptionalInt mayFailWithDevice,
         List<LinkStatus> failedLinks,
         List<SickNode> sickNodes,
         BudgetUse budget,

@@ -75,9 +75,15 @@ public record StatusView(
      * @param explanation one sentence
      * @param mayFail how many members may fail at once, whichever they are, without a loss of quorum; null if that is
      *     not known
+     * @param mayFailWithDevice the same if the quorum device votes for the others; null unless it votes now
      */
-    @JsonPropertyOrder({"state", "sinceMs", "explanation", "mayFail"})
-    public record Quorum(String state, long sinceMs, String explanation, Integer mayFail) {}
+    @JsonPropertyOrder({"state", "sinceMs", "explanation", "mayFail", "mayFailWithDevice"})
+    public record Quorum(String state, long sinceMs, String explanation, Integer mayFail, Integer mayFailWithDevice) {
+        /** Without a quorum device. */
+        public Quorum(final String state, final long sinceMs, final String explanation, final Integer mayFail) {
+            this(state, sinceMs, explanation, mayFail, null);
+        }
+    }
 
     /**
      * A node.

@@ -28,18 +28,22 @@ function draw() {
   ring.draw(picture, split.cutOff);
 }
 
+function marginOf({mayFail, mayFailWithDevice}) {
+  const failures = (count) =>
+    count === 1 ? " Any one node may still fail" : ` Any ${count} nodes may still fail at once`;
+  if (mayFail === null) {
+    return "";
+  }
+  const withDevice =
+    mayFailWithDevice > mayFail ? `${failures(mayFailWithDevice)}, if the quorum device votes for the rest.` : "";
+  return mayFail > 0 ? `${failures(mayFail)}.${withDevice}` : withDevice || " The next node that fails may cost it.";
+}
+
 function drawVerdict({status}) {
   const {level, quorum, nodes} = status;
   document.body.dataset.level = level;
   setText(byId("sentence"), `${sentence(status.verdict)}.`);
-  const margin =
-    quorum.mayFail === null
-      ? ""
-      : quorum.mayFail === 0
-        ? " The next node that fails may cost it."
-        : quorum.mayFail === 1
-          ? " Any one node may still fail."
-          : ` Any ${quorum.mayFail} nodes may still fail at once.`;
+  const margin = marginOf(quorum);
   setText(byId("reason"), quorum.state === "pending" ? "" : `${sentence(quorum.explanation)}.${margin}`);
   byId("warnings").replaceChildren(
     ...[...status.links, ...status.warnings].map((text) => html("li", {}, sentence(text))),

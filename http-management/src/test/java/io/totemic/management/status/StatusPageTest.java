@@ -92,6 +92,7 @@ final class StatusPageTest {
     private final Map<FrameFault, Long> drops = new TreeMap<>();
     private ClientBudget.Usage clients = new ClientBudget.Usage(0, 64 << 20, 0);
     private JournalPage.Entry quorum;
+    private OptionalInt mayFailWithDevice = OptionalInt.empty();
     private Disturbances pauses = new Disturbances(0, 0, 0);
 
     private BudgetUse budget = new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0);
@@ -240,6 +241,18 @@ final class StatusPageTest {
     }
 
     @Test
+    void shouldSayThatTheNextFailureDependsOnTheDevice() {
+        mayFailWithDevice = OptionalInt.of(1);
+
+        assertThat(StatusPage.of(
+                        view(NodeSet.of(ONE, TWO), QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY),
+                        ZONE,
+                        false))
+                .contains("any one node may still fail, if the quorum device votes for the rest")
+                .doesNotContain("may be lost");
+    }
+
+    @Test
     void shouldNotSeparateANumberFromItsUnit() {
         final TerminalText text = new TerminalText(false);
 
@@ -288,6 +301,7 @@ final class StatusPageTest {
                         replicas,
                         Duration.ofSeconds(1),
                         OptionalInt.of(0),
+                        mayFailWithDevice,
                         List.of(),
                         sick,
                         budget,
