@@ -99,6 +99,11 @@ public enum Capability {
     WHOLE_BACKUPS(27),
     /** A node tells the others when a program on it is behind, and they hold back the senders of that group alone. */
     PAUSED_GROUPS(28),
+    /**
+     * An operator can give up the absent nodes of a cluster with a quorum device, and {@code wait_for_all} does not
+     * wait for nodes that the files no longer list.
+     */
+    REPLACED_NODES(29),
 
     /** Data goes to the multicast group that the configuration names, also if its last octet is even. */
     CONFIGURED_GROUP(30);

@@ -19,6 +19,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.quorum.core.DeviceRefusal;
+import io.totemic.quorum.core.LeaseStart;
 import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.NodeMemory;
 import io.totemic.quorum.core.QuorumEffect;
@@ -370,7 +371,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         } else {
             hasLease = false;
             if (status.verdict().isQuorate() && !isPrimary && (wasPrimary || !wasQuorate)) {
-                QUORUM.warn("No lease, lock or singleton of Totemic is granted: {}", PrimaryRule.NOT_PRIMARY);
+                warnNotPrimary(status);
             }
             wasPrimary = isPrimary;
             if (isNews) {
@@ -379,6 +380,15 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             }
             logRoster(status);
         }
+    }
+
+    private void warnNotPrimary(final QuorumStatus status) {
+        final boolean hasOperatorsWordEffect =
+                LeaseStart.ruleOf(core.countedBy(), false, 0).trust() != PrimaryRule.Trust.NOTHING;
+        QUORUM.warn(
+                "No lease, lock or singleton of Totemic is granted: {}{}",
+                PrimaryRule.NOT_PRIMARY,
+                hasOperatorsWordEffect ? ". " + RingTally.commandToGiveUp(status.explanation()) : "");
     }
 
     private void tell(final VoteQuorum.VerdictChanged changed) {

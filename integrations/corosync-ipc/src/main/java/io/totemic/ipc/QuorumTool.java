@@ -14,6 +14,7 @@ import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.UncountedReport;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.quorum.core.VoteChange;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -62,11 +63,15 @@ final class QuorumTool implements Tool {
             return changes.setVotes(nodeId, set.votes())
                     .thenApply(result -> answer(
                             result,
-                            "Unable to set votes " + set.votes() + " for nodeid: " + Integer.toUnsignedString(nodeId)));
+                            "Unable to set votes " + set.votes() + " for nodeid: " + Integer.toUnsignedString(nodeId),
+                            ""));
         }
         if (request instanceof QuorumRequest.SetExpectedVotes set) {
-            return changes.setExpectedVotes(set.votes())
-                    .thenApply(result -> answer(result, "Unable to set expected votes"));
+            final CompletionStage<VoteChange> change = changes.expect(set.votes());
+            return VoteChanges.errorOf(change)
+                    .thenCombine(
+                            change.handle((made, failure) -> reasonOf(made)),
+                            (result, reason) -> answer(result, "Unable to set expected votes", reason));
         }
         if (request instanceof QuorumRequest.Show show) {
             return CompletableFuture.completedFuture(report(news.status(), show));
@@ -108,7 +113,14 @@ final class QuorumTool implements Tool {
         return QuorumReport.of(status, names.get(), show, DATE.format(ZonedDateTime.now(ZoneId.systemDefault())));
     }
 
-    private static ToolAnswer answer(final ClientError result, final String failure) {
-        return result == ClientError.OK ? ToolAnswer.of("") : ToolAnswer.failed(failure + ": CS_ERR_" + result + "\n");
+    /** A line that follows Corosync's own, which names neither cause nor remedy. */
+    private static String reasonOf(final VoteChange change) {
+        return change instanceof VoteChange.Refused refused ? "Reason: " + refused.rule() + "\n" : "";
+    }
+
+    private static ToolAnswer answer(final ClientError result, final String failure, final String reason) {
+        return result == ClientError.OK
+                ? ToolAnswer.of("")
+                : ToolAnswer.failed(failure + ": CS_ERR_" + result + "\n" + reason);
     }
 }

@@ -19,9 +19,15 @@ record VoteChanges(TotemicNode node) {
 
     /** Sets the number of expected votes. */
     CompletionStage<ClientError> setExpectedVotes(final int votes) {
+        return errorOf(expect(votes));
+    }
+
+    /** The same, with the reason of a refusal. */
+    CompletionStage<VoteChange> expect(final int votes) {
         return votes < 1 || votes > MAX_EXPECTED_VOTES
-                ? CompletableFuture.completedFuture(ClientError.INVALID_PARAM)
-                : errorOf(node.quorum().setExpectedVotes(votes));
+                ? CompletableFuture.completedFuture(
+                        new VoteChange.Refused("expected votes " + votes + ", must be 1.." + MAX_EXPECTED_VOTES))
+                : node.quorum().setExpectedVotes(votes);
     }
 
     /** Sets the votes of a node, where 0 stands for this one. */
@@ -31,7 +37,7 @@ record VoteChanges(TotemicNode node) {
                 : errorOf(node.quorum().setVotes(nodeId == 0 ? node.self() : new NodeId(nodeId), votes));
     }
 
-    private static CompletionStage<ClientError> errorOf(final CompletionStage<VoteChange> change) {
+    static CompletionStage<ClientError> errorOf(final CompletionStage<VoteChange> change) {
         return change.handle((made, failure) -> {
             if (failure != null) {
                 return ClientError.FAILED_OPERATION;

@@ -158,6 +158,9 @@ class CorosyncClientsTest {
         final ToolAnswer refused =
                 ToolProtocol.answer(ask(ToolProtocol.request("quorumtool", List.of("-v", "1", "-n", "9"))));
         assertThat(refused.errors()).isEqualTo("Unable to set votes 1 for nodeid: 9: CS_ERR_INVALID_PARAM\n");
+        assertThat(ToolProtocol.answer(ask(ToolProtocol.request("quorumtool", List.of("-e", "5"))))
+                        .errors())
+                .startsWith("Unable to set expected votes: CS_ERR_INVALID_PARAM\nReason: expected votes 5 make");
         assertThat(ToolProtocol.answer(ask(ToolProtocol.request("cfgtool", List.of("-a", "1")))))
                 .isEqualTo(ToolAnswer.of("127.0.0.1\n"));
         assertThat(ToolProtocol.answer(ask(ToolProtocol.request("cfgtool", List.of("-H", "--force")))))

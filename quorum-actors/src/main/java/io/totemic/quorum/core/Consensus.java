@@ -36,7 +36,21 @@ final class Consensus {
             said.forEach((sender, infos) -> infos.forEach(info -> tally.onNodeInfo(sender, info)));
             tally.finishSync();
         }
+        if (isDeviceLimited()) {
+            // Otherwise a member that has just started would soon impose the expected votes of its roster.
+            tallies.values().stream().filter(tally -> !tally.isDeviceLimited()).forEach(VoteTally::giveUpAbsentNodes);
+        }
         settle();
+    }
+
+    /** See {@link VoteTally#giveUpAbsentNodes}. */
+    void giveUpAbsentNodes() {
+        tallies.values().forEach(VoteTally::giveUpAbsentNodes);
+        settle();
+    }
+
+    boolean isDeviceLimited() {
+        return tallies.values().stream().anyMatch(VoteTally::isDeviceLimited);
     }
 
     /** Applies a message of {@code sender} at its position in the total order. */
@@ -89,6 +103,11 @@ final class Consensus {
     /** The same members if these had no votes. Does not change any state. */
     Consensus withoutVotesOf(final NodeSet members) {
         return supposing(copy -> copy.discount(members));
+    }
+
+    /** The same members if they did not wait for all. Does not change any state. */
+    Consensus withoutWaitingForAll() {
+        return supposing(VoteTally::stopWaitingForAll);
     }
 
     /** An equal count that changes independently. */

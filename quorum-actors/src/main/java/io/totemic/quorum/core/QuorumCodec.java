@@ -53,6 +53,7 @@ final class QuorumCodec {
     private static final int TRACKING = 16;
     private static final int WINDOW_OPEN = 32;
     private static final int WAITING_FOR_ALL = 64;
+    private static final int DEVICE_LIMITED = 128;
 
     private QuorumCodec() {}
 
@@ -158,7 +159,8 @@ final class QuorumCodec {
                         | (modes.allowsDownscale() ? ALLOW_DOWNSCALE : 0)
                         | (modes.isTrackingExpectedVotes() ? TRACKING : 0)
                         | (state.isWindowOpen() ? WINDOW_OPEN : 0)
-                        | (state.isWaitingForAll() ? WAITING_FOR_ALL : 0))
+                        | (state.isWaitingForAll() ? WAITING_FOR_ALL : 0)
+                        | (state.isDeviceLimited() ? DEVICE_LIMITED : 0))
                 .putInt(modes.tieBreaker().kind().number())
                 .putInt(state.quorum())
                 .putInt(numberOf(state.lowest()))
@@ -361,7 +363,8 @@ final class QuorumCodec {
                 deviceVotes,
                 window,
                 (bits & WINDOW_OPEN) != 0,
-                isWaitingForAll);
+                isWaitingForAll,
+                (bits & DEVICE_LIMITED) != 0);
     }
 
     private static List<NodeId> nodes(final ByteBuffer bytes) {

@@ -107,6 +107,10 @@ public final class RingTally {
         isSuspended = false;
         isContributionDue = true;
         capabilities = configuration.capabilities();
+        if (!capabilities.has(Capability.REPLACED_NODES)) {
+            // A member could not repeat this count.
+            own.endDeviceLimit();
+        }
         own.beginSync(members);
         rosters.onNextRing(trackedVotes);
         if (own.isWindowOpen() && own.window() != openWindow) {
@@ -243,9 +247,13 @@ public final class RingTally {
         }
     }
 
-    private static String refusalOf(final VoteTally judge, final QuorumMessage.Reconfigure change) {
+    private String refusalOf(final VoteTally judge, final QuorumMessage.Reconfigure change) {
         return switch (change.parameter()) {
-            case EXPECTED_VOTES -> judge.refusalOfExpectedVotes(change.value());
+            case EXPECTED_VOTES -> {
+                final String refusal =
+                        rosters.givesUpAbsentNodes(change) ? null : judge.refusalOfExpectedVotes(change.value());
+                yield refusal == null ? null : refusal + rosters.adviceOnExpectedVotes();
+            }
             case NODE_VOTES -> judge.refusalOfVotes(change.node(), change.value());
             case CANCEL_WAIT_FOR_ALL -> null;
         };
@@ -333,6 +341,11 @@ public final class RingTally {
     /** The latest count, whether it was published or not; empty while the roster is not agreed, or changes. */
     public Optional<QuorumExplanation> settledCount() {
         return rosters.isSettled() ? Optional.of(rosters.explanation()) : Optional.empty();
+    }
+
+    /** A sentence with the command by which an operator says that the nodes absent from this count are gone. */
+    public static String commandToGiveUp(final QuorumExplanation count) {
+        return RosterNotices.force(count);
     }
 
     /** The settings with the roster by which this node counts. */

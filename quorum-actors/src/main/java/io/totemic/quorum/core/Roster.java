@@ -66,14 +66,17 @@ public record Roster(SortedMap<NodeId, Integer> votes, int expectedVotes, TallyM
         return 2 * votesOf(nodes) > votesOf(nodes());
     }
 
+    /** Whether these nodes have exactly half of the votes, all of which are expected. */
+    boolean isHalf(final NodeSet nodes) {
+        return expectedVotes == votesOf(nodes()) && 2 * votesOf(nodes) == expectedVotes;
+    }
+
     /**
      * Whether these nodes have exactly half of the votes, and the lowest node that has one. Such a half has a node in
-     * common with each other such half, and with each quorate ring.
+     * common with each other such half, and with each majority.
      */
-    boolean isDecidingHalf(final NodeSet nodes) {
-        return modes.equals(TallyModes.PLAIN)
-                && expectedVotes == votesOf(nodes())
-                && 2 * votesOf(nodes) == expectedVotes
+    boolean isHalfWithLowest(final NodeSet nodes) {
+        return isHalf(nodes)
                 && votes.keySet().stream()
                         .filter(node -> votesOf(node) > 0)
                         .limit(1)

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The quorum decision of a ring while the roster of the cluster changes, so that no other ring can be quorate by the
@@ -53,8 +54,7 @@ final class RosterAgreement {
     private long ringSeq;
     private boolean isPossible;
     private boolean isUniform;
-    private boolean hasDevices;
-    private boolean drawsOwnIdentity;
+    private Capabilities capabilities = Capabilities.NONE;
     private List<Claimant> members = List.of();
     private ClusterChoice choice;
     private RosterRecord latest;
@@ -86,9 +86,8 @@ final class RosterAgreement {
     }
 
     /** What this node contributes to the synchronisation of a ring with these capabilities. */
-    List<QuorumMessage> contribution(final Capabilities capabilities) {
-        hasDevices = capabilities.has(Capability.QUORUM_DEVICES);
-        drawsOwnIdentity = capabilities.has(Capability.OWN_HISTORY);
+    List<QuorumMessage> contribution(final Capabilities ofRing) {
+        capabilities = ofRing;
         final List<QuorumMessage> messages = new ArrayList<>(List.of(record, new QuorumMessage.RosterWanted(wanted)));
         if (capabilities.has(Capability.CLUSTER_IDENTITY)) {
             messages.add(new QuorumMessage.Claim(
@@ -137,7 +136,7 @@ final class RosterAgreement {
         if (hasClaims) {
             choice = ClusterChoice.of(
                     members,
-                    drawsOwnIdentity
+                    capabilities.has(Capability.OWN_HISTORY)
                             ? Optional.of(new Identity(drawnCluster(), ringSeq, false, false))
                             : Optional.empty());
         } else {
@@ -231,10 +230,54 @@ final class RosterAgreement {
             pledges.onPledged(sender, promise);
         } else if (message instanceof QuorumMessage.PledgesOverdue overdue) {
             pledges.onOverdue(overdue);
+        } else if (message instanceof QuorumMessage.Reconfigure request && givesUpAbsentNodes(request)) {
+            giveUpAbsentNodes();
         } else {
             countsFor(message).forEach(count -> count.onMessage(sender, message));
         }
         advance(out);
+    }
+
+    /**
+     * Whether an operator says with this request that the absent nodes are gone, although a device is counted. Without
+     * a device, setting the expected votes needs no rule of its own for that.
+     */
+    boolean givesUpAbsentNodes(final QuorumMessage.Reconfigure request) {
+        return request.parameter() == QuorumMessage.Parameter.EXPECTED_VOTES
+                && request.value() > 0
+                && vetoes != null
+                && capabilities.has(Capability.REPLACED_NODES)
+                && (dependsOnDevice()
+                        || current.isDeviceLimited()
+                        || vetoes.counts().stream().anyMatch(Consensus::isDeviceLimited))
+                && (request.value() == RosterNotices.votesOfNodes(current.explanation())
+                        || request.value() == RosterNotices.votesOfNodes(explanation()));
+    }
+
+    /** Whether a device is counted, and the members cannot change the roster as they are. */
+    private boolean dependsOnDevice() {
+        return current.deviceVotes() > 0 && (!deciding().isQuorate() || owesQuorumToDevice());
+    }
+
+    private void giveUpAbsentNodes() {
+        // Where the device gives quorum by the next roster, it stays needed: the absent nodes of that one may be new.
+        Stream.concat(Stream.ofNullable(next), vetoes.counts().stream())
+                .filter(count -> !count.isQuorate())
+                .forEach(Consensus::giveUpAbsentNodes);
+        if (!current.isQuorate() || owesQuorumToDevice()) {
+            current.giveUpAbsentNodes();
+        }
+        vetoes.excuseDamage();
+    }
+
+    /** What to add to the refusal of expected votes: the command that the operator may have meant, or nothing. */
+    String adviceOnExpectedVotes() {
+        if (!dependsOnDevice()) {
+            return "";
+        }
+        return capabilities.has(Capability.REPLACED_NODES)
+                ? ". " + RosterNotices.force(explanation())
+                : ". " + RosterNotices.EARLIER_BUILD;
     }
 
     private List<Consensus> countsFor(final QuorumMessage message) {
@@ -365,24 +408,20 @@ final class RosterAgreement {
                 .orElseGet(() -> current.following(roster));
     }
 
-    /**
-     * Whether the members may give up the other half of the cluster, as the last of two nodes does, or lack only the
-     * votes of a device. Either way they share a node with each other ring that may change the roster.
-     */
     private boolean mayChangeWithoutQuorum(final Roster roster) {
+        return mayChangeWithoutQuorum(roster, ring());
+    }
+
+    /** The same if the ring had these members, of which the additional ones are new. */
+    private boolean mayChangeWithoutQuorum(final Roster roster, final NodeSet ring) {
         if (vetoes == null || vetoes.isAnyDamaged() || roster == null || latest.number() == 0) {
             return false;
         }
-        final Roster agreed = latest.agreed();
         final NodeSet informed = Claimant.nodesOf(members.stream()
                 .filter(member -> member.claim().isConfirmed() || latest.hasSameRoster(member.record())));
-        if (hasDevices && agreed.expectsDevice()) {
-            return !roster.equals(agreed) && agreed.isMajority(informed);
-        }
-        if (hasDevices && current.deviceVotes() > 0) {
-            return !roster.equals(agreed) && agreed.nodes().isSubsetOf(informed);
-        }
-        return roster.nodes().equals(ring()) && agreed.isDecidingHalf(informed);
+        final boolean hasData =
+                members.stream().anyMatch(member -> member.claim().hasData());
+        return new QuorumlessChange(latest.agreed(), current, informed, hasData, capabilities).allows(roster, ring);
     }
 
     /** Whether the roster is agreed, and no change of it is open. */
@@ -477,12 +516,14 @@ final class RosterAgreement {
             if (vetoes != null && wanted.isExtendedBy(roster)) {
                 // The members may need the added nodes for quorum, and cannot hear them by their old files. Until they
                 // are quorate only the files change, as after a restart.
-                return roster.couldBeQuorate(roster.nodes().minus(wanted.nodes())) ? RosterNotices.ADDED_QUORUM : null;
+                return roster.couldBeQuorate(roster.nodes().minus(wanted.nodes()))
+                        ? RosterNotices.addedQuorum(explanation())
+                        : null;
             }
             return RosterNotices.noChangeWithoutQuorum(explanation());
         }
         if (owesQuorumToDevice()) {
-            return RosterNotices.ONLY_BY_DEVICE;
+            return RosterNotices.onlyByDevice(current.explanation()) + ", and reload again";
         }
         if (vetoes != null) {
             // If the files give no quorum, there is none until more nodes have started, and the roster changes then.
@@ -553,17 +594,31 @@ final class RosterAgreement {
         if (veto.isPresent()) {
             notices.add(RosterNotices.veto(veto.get(), latest.agreed(), current.explanation()));
         } else if (change != null) {
-            if (!next.isQuorate() || !(current.isQuorate() || mayChangeWithoutQuorum(change.roster()))) {
+            if (!next.isQuorate()
+                    || owesQuorumToDevice()
+                    || !(current.isQuorate() || mayChangeWithoutQuorum(change.roster()))) {
                 notices.add(RosterNotices.openChange(latest.agreed(), change.roster(), explanation()));
             }
         } else if (latest.number() > 0 && !file.equals(latest.agreed())) {
-            notices.add(
-                    owesQuorumToDevice()
-                            ? "The file is not in force: " + RosterNotices.ONLY_BY_DEVICE
-                            : RosterNotices.otherFile(file, latest.agreed(), explanation()));
+            notices.add(noticeOfOther(file));
         }
         pledges.sickNodes().forEach(sick -> notices.add(RosterNotices.notStored(sick, change != null)));
         return notices;
+    }
+
+    private String noticeOfOther(final Roster file) {
+        if (owesQuorumToDevice()) {
+            return "The configuration file is not in force: " + RosterNotices.onlyByDevice(current.explanation());
+        }
+        if (deciding().isQuorate()) {
+            final NodeSet fitting = NodeSet.copyOf(wantedBy.keySet().stream()
+                    .filter(member -> wantedBy.get(member).equals(latest.agreed()))
+                    .toList());
+            return RosterNotices.otherFile(file, latest.agreed(), fitting);
+        }
+        return mayChangeWithoutQuorum(file, file.nodes())
+                ? RosterNotices.fileAwaitsItsNodes(file, latest.agreed(), explanation())
+                : RosterNotices.otherFileWithoutQuorum(file, latest.agreed(), explanation());
     }
 
     /** Whether what this node counts by is not to be stored yet. */

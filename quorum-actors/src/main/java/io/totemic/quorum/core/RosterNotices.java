@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.core;
 
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.SickNode;
 import java.util.List;
@@ -11,19 +12,57 @@ import java.util.stream.Collectors;
 
 /** Tells an operator why votes are not counted as the node's file says, and the command that goes on. */
 final class RosterNotices {
-    static final String ONLY_BY_DEVICE = "this part is quorate only by the quorum device, which is not enough to change"
-            + " nodes or votes; bring back a majority of the nodes";
+    static final String EARLIER_BUILD =
+            "To give up absent nodes while a quorum device is counted, first upgrade all members";
 
     private RosterNotices() {}
 
-    static String otherFile(final Roster file, final Roster agreed, final QuorumExplanation now) {
-        return "The configuration file has " + file + ", but the cluster has agreed on " + agreed
-                + ". This counts until "
-                + (now.verdict().isQuorate()
-                        ? "all members have the same file: copy it to all, and run corosync-cfgtool -R"
-                        : "a quorate ring changes it. " + force(now)
-                                + ". If this node is to begin a new cluster, stop it and run totemic state set-aside,"
-                                + " or totemic state adopt to keep its durable state");
+    static String onlyByDevice(final QuorumExplanation now) {
+        return "this part is quorate only by the quorum device, which may later vote for the absent nodes, so nodes"
+                + " and votes cannot change. " + force(now);
+    }
+
+    /** For a quorate ring. {@code fitting} are the members whose files have the agreed roster. */
+    static String otherFile(final Roster file, final Roster agreed, final NodeSet fitting) {
+        if (fitting.isEmpty()) {
+            return difference(file, agreed) + ", which no member's file has. This counts until all members have the"
+                    + " same file: give them the current one, and run corosync-cfgtool -R";
+        }
+        return difference(file, agreed)
+                + (fitting.size() == 1 ? ", as in the file of node " : ", as in the files of nodes ") + fitting
+                + ". If this node's file is outdated, replace it by that of node " + fitting.lowest()
+                + "; if the change is intended, make it in all files. Then run corosync-cfgtool -R";
+    }
+
+    static String fileAwaitsItsNodes(final Roster file, final Roster agreed, final QuorumExplanation now) {
+        return difference(file, agreed) + ". This counts until all nodes of the file have started with it. "
+                + force(now);
+    }
+
+    static String otherFileWithoutQuorum(final Roster file, final Roster agreed, final QuorumExplanation now) {
+        return difference(file, agreed) + ". This counts until a quorate ring changes it. " + force(now)
+                + ". If this node is to begin a new cluster, stop it and run totemic state set-aside,"
+                + " or totemic state adopt to keep its durable state";
+    }
+
+    /**
+     * For a node that does not run yet.
+     *
+     * @param areNewNodesAQuorum whether they would put the file in force, but as a cluster of their own
+     */
+    static String beforeStart(final Roster file, final Roster agreed, final boolean areNewNodesAQuorum) {
+        final NodeSet remaining = agreed.nodes().and(file.nodes());
+        final String outcome = areNewNodesAQuorum
+                ? "The new nodes are a quorum by themselves, and would begin a cluster without the replicated state"
+                : "Even with all nodes of the file, this node will not count by it, unless the others have agreed on"
+                        + " it while this node was away";
+        return difference(file, agreed) + ". " + outcome + ". First start only "
+                + (remaining.size() == 1 ? "node " : "nodes ") + remaining + ". " + force(agreed.votesOf(remaining))
+                + ". Then start the new nodes";
+    }
+
+    private static String difference(final Roster file, final Roster agreed) {
+        return "The configuration file has " + file + ", but the cluster has agreed on " + agreed;
     }
 
     static String openChange(final Roster agreed, final Roster promised, final QuorumExplanation now) {
@@ -67,19 +106,32 @@ final class RosterNotices {
     }
 
     /** Why a ring without quorum does not take a file that adds so many votes. */
-    static final String ADDED_QUORUM = "there is no quorum here, and the added nodes could begin a cluster of their own"
-            + " beside the absent nodes. If those have this file too, restart this node with it";
+    static String addedQuorum(final QuorumExplanation now) {
+        return "there is no quorum here, and the added nodes could begin a cluster of their own beside the absent"
+                + " nodes. If those have this file too, restart this node with it. " + force(now)
+                + ", and reload again";
+    }
 
     static String noChangeWithoutQuorum(final QuorumExplanation now) {
         return "nodes and votes can only change with quorum, and " + now.totalVotes() + " of " + now.expectedVotes()
                 + " votes are present. " + force(now) + ", and reload again";
     }
 
-    private static String force(final QuorumExplanation now) {
-        if (now.totalVotes() == 0) {
+    /** The command by which an operator says that the absent nodes are gone. */
+    static String force(final QuorumExplanation now) {
+        return force(votesOfNodes(now));
+    }
+
+    private static String force(final long votes) {
+        if (votes == 0) {
             return "If the absent nodes are off for good, run corosync-quorumtool -v 1, then corosync-quorumtool -e 1";
         }
-        return "If the absent nodes are off for good, run corosync-quorumtool -e " + now.totalVotes()
-                + " (in Java: quorum().setExpectedVotes(" + now.totalVotes() + "))";
+        return "If the absent nodes are off for good, run corosync-quorumtool -e " + votes
+                + " (in Java: quorum().setExpectedVotes(" + votes + "))";
+    }
+
+    /** The votes that are present, without those of a device. */
+    static int votesOfNodes(final QuorumExplanation now) {
+        return now.totalVotes() - now.deviceVotes();
     }
 }

@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param window number of its last last_man_standing window
  * @param isWindowOpen whether that window is still running
  * @param isWaitingForAll whether it waits for all nodes
+ * @param isDeviceLimited whether an operator has given up the absent nodes, which limits the votes of the device
  */
 public record TallyState(
         NodeId self,
@@ -43,7 +44,8 @@ public record TallyState(
         int deviceVotes,
         int window,
         boolean isWindowOpen,
-        boolean isWaitingForAll)
+        boolean isWaitingForAll,
+        boolean isDeviceLimited)
         implements QuorumMessage {
 
     public TallyState {

@@ -39,6 +39,9 @@ public final class VoteTally {
     private int expectedVotesBarrier;
     private int trackedVotes;
     private int deviceVotes;
+    /** See {@link #giveUpAbsentNodes}. The barrier then has the votes of the nodes that are left. */
+    private boolean isDeviceLimited;
+
     private int window;
     private boolean isWindowOpen;
     private Rule rule = Rule.NOTHING_COUNTED;
@@ -77,6 +80,7 @@ public final class VoteTally {
         tally.expectedVotesBarrier = state.expectedVotesBarrier();
         tally.trackedVotes = state.trackedVotes();
         tally.deviceVotes = state.deviceVotes();
+        tally.isDeviceLimited = state.isDeviceLimited();
         tally.window = state.window();
         tally.isWindowOpen = state.isWindowOpen();
         return tally;
@@ -100,7 +104,8 @@ public final class VoteTally {
                 deviceVotes,
                 window,
                 isWindowOpen,
-                isWaitingForAll);
+                isWaitingForAll,
+                isDeviceLimited);
     }
 
     /**
@@ -193,12 +198,8 @@ public final class VoteTally {
         switch (change.parameter()) {
             case EXPECTED_VOTES -> {
                 if (change.value() > 0) {
-                    nodes.replaceAll((id, entry) -> entry.isMember() ? entry.withExpectedVotes(change.value()) : entry);
-                    expectedVotesBarrier = change.value();
-                    if (modes.isTrackingExpectedVotes()) {
-                        setOwnExpectedVotes(Math.max(own().expectedVotes(), trackedVotes));
-                    }
-                    recalculate(true, false);
+                    isDeviceLimited = false;
+                    expect(change.value());
                 }
             }
             case NODE_VOTES -> {
@@ -207,16 +208,47 @@ public final class VoteTally {
                     recalculate(true, false);
                 }
             }
-            case CANCEL_WAIT_FOR_ALL -> {
-                waitForAll(false);
-                recalculate(false, false);
-            }
+            case CANCEL_WAIT_FOR_ALL -> stopWaitingForAll();
         }
+    }
+
+    void stopWaitingForAll() {
+        waitForAll(false);
+        recalculate(false, false);
+    }
+
+    private void expect(final int votes) {
+        nodes.replaceAll((id, entry) -> entry.isMember() ? entry.withExpectedVotes(votes) : entry);
+        expectedVotesBarrier = votes;
+        if (modes.isTrackingExpectedVotes()) {
+            setOwnExpectedVotes(Math.max(own().expectedVotes(), trackedVotes));
+        }
+        recalculate(true, false);
+    }
+
+    /**
+     * Expects only the members, and counts the device with fewer votes than they have, so that they are a majority
+     * without it. That lasts until a node with a vote joins, or the roster or the expected votes change.
+     */
+    void giveUpAbsentNodes() {
+        isDeviceLimited = true;
+        waitForAll(false);
+        expect(Math.max(1, votesOfMembers()));
+    }
+
+    /** The device counts with all its votes again, from the next decision on. */
+    void endDeviceLimit() {
+        isDeviceLimited = false;
+    }
+
+    boolean isDeviceLimited() {
+        return isDeviceLimited;
     }
 
     /** Counts by another roster from now on. What operators changed at run time is forgotten. */
     void follow(final Roster roster) {
         modes = roster.modes();
+        isDeviceLimited = false;
         nodes.keySet().removeIf(node -> !node.equals(self) && !roster.votes().containsKey(node) && !isMember(node));
         nodes.replaceAll(
                 (node, entry) -> entry.withVotes(roster.votesOf(node)).withExpectedVotes(roster.expectedVotes()));
@@ -362,8 +394,9 @@ public final class VoteTally {
     }
 
     private void recalculate(final boolean allowDecrease, final boolean byCurrentNodes) {
-        int votes = deviceVotes;
-        int count = deviceVotes > 0 ? 1 : 0;
+        isDeviceLimited = isDeviceLimited && areMembersAllThatIsLeft();
+        int votes = allowedDeviceVotes();
+        int count = votes > 0 ? 1 : 0;
         for (final NodeEntry entry : nodes.values()) {
             if (entry.isMember()) {
                 votes += entry.votes();
@@ -386,6 +419,13 @@ public final class VoteTally {
             nodes.replaceAll((id, entry) -> entry.isMember() ? entry.withExpectedVotes(present) : entry);
         }
         decide(totalVotes());
+    }
+
+    /** False once a node that was given up is back, or a member has imposed the expected votes of the whole cluster. */
+    private boolean areMembersAllThatIsLeft() {
+        return votesOfMembers() <= expectedVotesBarrier
+                && nodes.values().stream()
+                        .noneMatch(entry -> entry.isMember() && entry.expectedVotes() >= 2L * expectedVotesBarrier);
     }
 
     private void decide(final int total) {
@@ -522,15 +562,23 @@ public final class VoteTally {
 
     /** Votes present, including those of the quorum device if it casts them. */
     public int totalVotes() {
-        int total = countedDeviceVotes();
+        return countedDeviceVotes() + votesOfMembers();
+    }
+
+    private int votesOfMembers() {
+        int total = 0;
         for (final NodeEntry entry : nodes.values()) {
             total += entry.isMember() ? entry.votes() : 0;
         }
         return total;
     }
 
+    private int allowedDeviceVotes() {
+        return isDeviceLimited ? Math.min(deviceVotes, Math.max(0, expectedVotesBarrier - 1)) : deviceVotes;
+    }
+
     private int countedDeviceVotes() {
-        return own().has(NodeFlags.DEVICE_CAST_VOTE) ? deviceVotes : 0;
+        return own().has(NodeFlags.DEVICE_CAST_VOTE) ? allowedDeviceVotes() : 0;
     }
 
     NodeId self() {

@@ -130,6 +130,11 @@ final class IdealCluster {
         capabilities = capabilities.plus(capability.number());
     }
 
+    /** Later rings lack this capability. */
+    void remove(final Capability capability) {
+        capabilities = capabilities.minus(Capabilities.NONE.plus(capability.number()));
+    }
+
     /** The disk of a node stores no roster from now on. */
     void hangDisk(final NodeId node) {
         hung.put(node, () -> {});

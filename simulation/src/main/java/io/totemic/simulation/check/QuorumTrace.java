@@ -233,7 +233,10 @@ public final class QuorumTrace {
     /** Whether this explanation rules out that another ring has a majority. */
     boolean isMajority(final QuorumExplanation explanation) {
         if (hasChangingRosters) {
-            return explanation.rule() == QuorumExplanation.Rule.MAJORITY;
+            // As below, the votes of a device do not count: it may choose two parts in turn.
+            final long ofNodes = (long) explanation.totalVotes() - explanation.deviceVotes();
+            return explanation.rule() == QuorumExplanation.Rule.MAJORITY
+                    && (explanation.deviceVotes() == 0 || 2 * ofNodes > explanation.expectedVotes());
         }
         int votes = 0;
         for (final Map.Entry<NodeId, Integer> each : explanation.votes().entrySet()) {

@@ -34,6 +34,7 @@ public final class SimulatedQuorumDevice {
     private final TreeMap<NodeId, Client> clients = new TreeMap<>();
     private NodeSet disconnected = NodeSet.EMPTY;
     private NodeSet frozen = NodeSet.EMPTY;
+    private Duration downUntil = Duration.ZERO;
 
     private SimulatedQuorumDevice(final SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -58,6 +59,13 @@ public final class SimulatedQuorumDevice {
         return this;
     }
 
+    /** The server restarts, which takes a second. Each daemon loses its vote, and the server forgets its choice. */
+    public SimulatedQuorumDevice restart() {
+        downUntil = cluster.now().plusSeconds(1);
+        clients.clear();
+        return this;
+    }
+
     /** All daemons run, and reach the server. */
     public SimulatedQuorumDevice heal() {
         disconnected = NodeSet.EMPTY;
@@ -70,7 +78,7 @@ public final class SimulatedQuorumDevice {
     }
 
     Vote voteFor(final NodeId node, final VoteQuorum.RingBegun ring, final boolean isCasting) {
-        if (disconnected.contains(node)) {
+        if (disconnected.contains(node) || cluster.now().compareTo(downUntil) < 0) {
             return Vote.WITHHOLD;
         }
         final Duration now = cluster.now();

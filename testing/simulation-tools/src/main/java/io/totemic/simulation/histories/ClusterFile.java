@@ -58,8 +58,13 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
 
     /** With the links and the silence of this variation. */
     ClusterConfig config(final Variation variation) {
-        final StringBuilder text =
-                new StringBuilder("""
+        return config(variation, "");
+    }
+
+    /** The same with these lines in the section quorum. */
+    ClusterConfig config(final Variation variation, final String quorumOptions) {
+        final StringBuilder text = new StringBuilder(
+                """
                 totem {
                   version: 2
                   cluster_name: %s
@@ -70,9 +75,10 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
                 }
                 quorum {
                   provider: corosync_votequorum
+                  %s
                 }
                 nodelist {
-                """.formatted(name, variation.keys().getOrDefault("link_mode", "passive")));
+                """.formatted(name, variation.keys().getOrDefault("link_mode", "passive"), quorumOptions));
         votes.forEach((node, own) -> text.append("node {\n nodeid: " + node + "\n ring0_addr: 127.0.0." + node
                 + (variation.links() == Variation.Links.ONE ? "" : "\n ring1_addr: 127.0.1." + node)
                 + "\n quorum_votes: " + own + "\n}\n"));

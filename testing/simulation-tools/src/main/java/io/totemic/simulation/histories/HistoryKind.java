@@ -68,7 +68,10 @@ public enum HistoryKind {
     /** A map on a healthy majority, which must serve while the other nodes stay sick. */
     SICK(SickHistory::new),
     /** A replicated state on nodes that are restarted one after another: what was answered as done must not be lost. */
-    ROLLING_RESTARTS(cluster -> new RollingRestarts(cluster));
+    ROLLING_RESTARTS(cluster -> new RollingRestarts(cluster)),
+
+    /** Hosts that are dead, or only seem so, are replaced as pcs, pvecm or a playbook does it. */
+    REPLACEMENTS(cluster -> new ReplacementHistory(cluster));
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

@@ -78,6 +78,8 @@ public record Variation(
             case LARGE_LOCK_TABLE, ROLLING_RESTARTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
             // The operator gives the nodes votes that a device does not allow.
             case PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));
+            // It draws the quorum options itself, the device among them.
+            case REPLACEMENTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS);
             // Each node has timers of its own, silence among them.
             case LEASES -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.BLOCKED_REPLICAS);
             // It draws silence and blocks replicas itself, because what it demands depends on them.

@@ -163,6 +163,15 @@ final class PeopleTest {
         serve(2);
     }
 
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldNameTheNodesWhoseFilesFitTheRoster(final SimulatedCluster simulated) {
+        begin(simulated, 1, 1, 1);
+        cluster.host(1).edit(ClusterFile.of("shop", 2, 1, 1).config());
+        cluster.restart(1);
+
+        assertThat(complaintsOf(1)).contains("as in the files of nodes 2 3", "replace it by that of node 2");
+    }
+
     @SimulatedTest(nodes = 3, seeds = 3)
     void shouldTakeAReloadFromEveryHostAtOnce(final SimulatedCluster simulated) {
         begin(simulated, 1, 1, 1);

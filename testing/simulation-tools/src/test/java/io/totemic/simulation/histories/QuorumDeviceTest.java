@@ -11,6 +11,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.quorum.core.VoteChange;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulatedQuorumDevice;
@@ -151,6 +152,54 @@ final class QuorumDeviceTest {
                         .await(cluster.totemic(2).quorum().lease(), LIMIT)
                         .remaining())
                 .isPositive();
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldNameTheCommandThatGivesUpTheAbsentNode(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+        cluster.kill(2).runFor(Duration.ofSeconds(15));
+
+        assertThat(reload(1, ONE_VOTE)).contains("Refused", "run corosync-quorumtool -e 1");
+        assertThat(setExpectedVotes(1, 9).toString()).contains("Refused", "run corosync-quorumtool -e 1");
+        // Corosync takes this number, and it says nothing about the absent node.
+        assertThat(setExpectedVotes(1, 2)).isInstanceOf(VoteChange.Made.class);
+        assertThat(reload(1, ONE_VOTE)).contains("Refused", "run corosync-quorumtool -e 1");
+        cluster.restart(1).runFor(A_WHILE);
+        assertThat(tenants.complaintsOf(1)).contains("file is not in force", "run corosync-quorumtool -e 1");
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2)
+    void shouldCountTheDeviceAgainWhenANodeThatWasGivenUpReturns(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+        cluster.kill(2).runFor(Duration.ofSeconds(15));
+        assertThat(List.of(setExpectedVotes(1, 1), setExpectedVotes(1, 1)))
+                .containsOnly(new VoteChange.Made(new QuorumVerdict(QuorumVerdict.State.QUORATE, 1, 1, 1)));
+        // corosync-qdevice ends if it is told of another number.
+        assertThat(status(1).device().votes()).isOne();
+        final long grants = tenants.grants();
+        device.disconnect(1);
+        cluster.runUntil("a lock is granted", () -> tenants.grants() > grants, LIMIT);
+
+        device.heal();
+        cluster.start(2).awaitOneRing().runFor(A_WHILE);
+
+        expectVotes(3, 3);
+        device.disconnect(1);
+        cluster.partition(nodes(1), nodes(2))
+                .awaitQuorum(2, LIMIT)
+                .runFor(A_WHILE)
+                .expectNotQuorate(1);
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 1)
+    void shouldRefuseToExpectFewerVotesThanArePresentWhileAllNodesAreThere(final SimulatedCluster simulated) {
+        begin(simulated, ONE_VOTE);
+
+        assertThat(setExpectedVotes(1, 2).toString()).contains("Refused").doesNotContain("off for good");
+    }
+
+    private VoteChange setExpectedVotes(final int node, final int votes) {
+        return cluster.await(cluster.totemic(node).quorum().setExpectedVotes(votes), LIMIT);
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

@@ -1,0 +1,128 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.core;
+
+import static io.totemic.quorum.core.Clusters.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.TieBreaker;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Files that leave nodes out, and the operator's word that those are gone. */
+final class ReplacedNodesTest {
+    private static final long SECOND_NS = 1_000_000_000L;
+
+    private static VoteQuorumSettings file(final int self, final String digits, final String options) {
+        final List<String> words = List.of(options.split(" ", -1));
+        final TieBreaker tieBreaker = words.contains("lowest")
+                ? TieBreaker.LOWEST
+                : words.contains("highest") ? TieBreaker.HIGHEST : TieBreaker.NONE;
+        final Roster roster = RingTable.roster(digits);
+        return new VoteQuorumSettings(
+                node(self),
+                true,
+                roster.votes(),
+                roster.expectedVotes(),
+                new TallyModes(
+                        words.contains("two"),
+                        words.contains("wait"),
+                        words.contains("last"),
+                        tieBreaker,
+                        false,
+                        false),
+                false,
+                SECOND_NS,
+                words.contains("device") ? Optional.of(new DeviceSettings(1, SECOND_NS, SECOND_NS)) : Optional.empty(),
+                0);
+    }
+
+    /** Node 2 has stored the first nodes, and starts with the second ones. The last column is the N of {@code -e N}. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            12,    23,    two wait,      false,
+            12,    2,     two wait,      false,
+            12,    23,    two wait,      true,  1
+            12,    23,    device,        false, 1
+            23,    24,    device,        false, 1
+            12,    2,     device,        false, 1
+            1234,  2345,  device wait,   true,
+            123,   234,   wait,          true,
+            123,   234,   wait last,     false, 2
+            123,   234,   wait lowest,   false, 2
+            12,    23,    wait highest,  true,
+            12,    23,    wait lowest,   false, 1
+            2345,  2367,  wait lowest,   false, 2
+            123,   245,   plain,         false,
+            123,   245,   plain,         true,  1
+            123,   12345, plain,         true,
+            """)
+    void shouldForeseeWhetherTheFileWillCount(
+            final String before, final String after, final String options, final boolean hasData, final Integer votes) {
+        final RosterRecord stored = new RosterRecord(
+                1, file(2, before, options).roster(), Optional.empty(), new Identity(new ClusterId(7), 4, true, false));
+
+        final Optional<String> obstacle = StartRehearsal.obstacle(file(2, after, options), stored, hasData);
+
+        if (votes == null) {
+            assertThat(obstacle).isEmpty();
+        } else {
+            assertThat(obstacle.orElseThrow()).contains("run corosync-quorumtool -e " + votes + " ");
+        }
+    }
+
+    private static IdealCluster withoutNodeOne(final String options) {
+        final TreeMap<NodeId, VoteQuorumSettings> files = new TreeMap<>();
+        Clusters.range(1, 2).forEach(node -> files.put(node, file(node.value(), "12", options)));
+        final IdealCluster cluster = new IdealCluster(files);
+        cluster.add(Capability.CLUSTER_IDENTITY);
+        cluster.start(Clusters.range(1, 2));
+        cluster.crash(node(1));
+        return cluster;
+    }
+
+    @Test
+    void shouldKeepWaitingForAllOnARingWithAnEarlierBuild() {
+        final IdealCluster cluster = withoutNodeOne("two wait");
+        cluster.edit(file(2, "2", "plain"));
+
+        cluster.start(node(2));
+        assertThat(cluster.verdict(node(2)).isQuorate()).isFalse();
+
+        cluster.add(Capability.REPLACED_NODES);
+        cluster.start(node(2));
+        assertThat(cluster.verdict(node(2)).isQuorate()).isTrue();
+        assertThat(cluster.status(node(2)).roster().nodes()).isEqualTo(NodeSet.of(node(2)));
+    }
+
+    @Test
+    void shouldLimitTheDeviceOnlyWhileAllMembersCanRepeatThat() {
+        final IdealCluster cluster = withoutNodeOne("device");
+        cluster.request(node(2), QuorumMessage.Parameter.EXPECTED_VOTES, null, 1);
+        assertThat(cluster.verdict(node(2)).isQuorate()).isFalse();
+
+        cluster.add(Capability.REPLACED_NODES);
+        cluster.start(node(2));
+        cluster.request(node(2), QuorumMessage.Parameter.EXPECTED_VOTES, null, 1);
+        assertThat(cluster.verdict(node(2)).isQuorate()).isTrue();
+
+        // A node that the roster lacks has no vote, so only its build ends the limit.
+        cluster.remove(Capability.REPLACED_NODES);
+        cluster.edit(file(3, "23", "device"));
+        cluster.partition(List.of(Clusters.range(2, 3)));
+        cluster.start(node(3));
+        assertThat(cluster.verdict(node(2)))
+                .isEqualTo(cluster.verdict(node(3)))
+                .matches(verdict -> !verdict.isQuorate());
+    }
+}
