@@ -31,20 +31,31 @@ import org.slf4j.Logger;
  * @param corosync Corosync's state directory
  * @param own the state directory of the node
  */
-record HostReset(Path corosync, NodeFolder own) {
+public record HostReset(Path corosync, NodeFolder own) {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final Path OF_COROSYNC = Path.of("/var/lib/corosync");
 
     /** For the service {@code corosync}, before its node opens the state. Nothing here keeps it from starting. */
     static void follow(final Path configFile, final Path stateDirectory, final NodeId self) {
         try {
-            final WrittenKeys.Value uuid = WrittenKeys.read(configFile).get("totem.cluster_uuid");
-            new HostReset(OF_COROSYNC, new NodeFolder(stateDirectory, self)).follow(uuid == null ? "" : uuid.text());
+            new HostReset(OF_COROSYNC, new NodeFolder(stateDirectory, self)).follow(uuidIn(configFile));
         } catch (final IOException | UncheckedIOException failure) {
             MAIN.warn(
                     "A reset of this host may go unnoticed, and then needs totemic state set-aside: {}",
                     failure.toString());
         }
+    }
+
+    /** Why the service will set the roster in this folder aside when it starts with this file; empty if it will not. */
+    public static Optional<String> foresee(final Path configFile, final NodeFolder folder) throws IOException {
+        return folder.stateFiles().isEmpty()
+                ? new HostReset(OF_COROSYNC, folder).sign(uuidIn(configFile))
+                : Optional.empty();
+    }
+
+    private static String uuidIn(final Path configFile) throws IOException {
+        final WrittenKeys.Value uuid = WrittenKeys.read(configFile).get("totem.cluster_uuid");
+        return uuid == null ? "" : uuid.text();
     }
 
     /**
@@ -60,41 +71,65 @@ record HostReset(Path corosync, NodeFolder own) {
             return;
         }
         try {
-            final StateFiles theirs = StateFiles.in(corosync);
             final StateFiles ours = StateFiles.in(own.directory());
-            // In one directory, the ring sequence is that of this node.
-            final String ring = Files.isSameFile(corosync, own.directory())
-                    ? ""
-                    : theirs.read("ringid_" + own.node())
-                            .map(HexFormat.of()::formatHex)
-                            .orElse("");
-            final String markName = "totemic_" + own.node();
-            final String copyName = "host_" + own.node();
-            final Optional<byte[]> copy = ours.read(copyName);
-            final Optional<byte[]> mark = theirs.read(markName);
-            if (copy.isPresent() && mark.isEmpty()) {
+            final Optional<String> sign = sign(uuid);
+            if (sign.isPresent()) {
                 // If the mark cannot be written, each start would look like a reset.
                 if (!Files.isWritable(corosync)) {
                     throw new IOException(corosync + " is not writable");
                 }
-                setAside(ours, corosync + " was emptied");
-            } else if (copy.isPresent() && Arrays.equals(copy.get(), mark.get())) {
-                // Two files that differ are damaged, and prove nothing.
-                final List<String> before =
-                        new String(copy.get(), StandardCharsets.UTF_8).lines().toList();
-                if (!uuid.isEmpty() && !before.contains("cluster_uuid " + uuid)) {
-                    setAside(ours, "totem.cluster_uuid is new");
-                } else if (!ring.isEmpty() && !before.contains("ringid " + ring)) {
-                    setAside(ours, "Corosync has run here meanwhile");
-                }
+                setAside(ours, sign.get());
             }
-            final byte[] now =
-                    ("format 1\ncluster_uuid " + uuid + "\nringid " + ring + "\n").getBytes(StandardCharsets.UTF_8);
-            theirs.write(markName, now);
-            ours.write(copyName, now);
+            final byte[] now = ("format 1\ncluster_uuid " + uuid + "\nringid " + ringOfCorosync() + "\n")
+                    .getBytes(StandardCharsets.UTF_8);
+            StateFiles.in(corosync).write(markName(), now);
+            ours.write(copyName(), now);
         } finally {
             lock.get().close();
         }
+    }
+
+    /** What shows that the host was reset since the last start; empty if nothing does. Changes nothing. */
+    Optional<String> sign(final String uuid) throws IOException {
+        final Optional<byte[]> copy = StateFiles.in(own.directory()).read(copyName());
+        if (copy.isEmpty()) {
+            return Optional.empty();
+        }
+        final Optional<byte[]> mark = StateFiles.in(corosync).read(markName());
+        if (mark.isEmpty()) {
+            return Optional.of(corosync + " was emptied");
+        }
+        if (!Arrays.equals(copy.get(), mark.get())) {
+            // Two files that differ are damaged, and prove nothing.
+            return Optional.empty();
+        }
+        final List<String> before =
+                new String(copy.get(), StandardCharsets.UTF_8).lines().toList();
+        if (!uuid.isEmpty() && !before.contains("cluster_uuid " + uuid)) {
+            return Optional.of("totem.cluster_uuid is new");
+        }
+        final String ring = ringOfCorosync();
+        return ring.isEmpty() || before.contains("ringid " + ring)
+                ? Optional.empty()
+                : Optional.of("Corosync has run here meanwhile");
+    }
+
+    private String ringOfCorosync() throws IOException {
+        // In one directory, the ring sequence is that of this node.
+        return Files.isSameFile(corosync, own.directory())
+                ? ""
+                : StateFiles.in(corosync)
+                        .read("ringid_" + own.node())
+                        .map(HexFormat.of()::formatHex)
+                        .orElse("");
+    }
+
+    private String markName() {
+        return "totemic_" + own.node();
+    }
+
+    private String copyName() {
+        return "host_" + own.node();
     }
 
     private void setAside(final StateFiles files, final String sign) throws IOException {

@@ -214,8 +214,13 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
             return;
         }
         try {
-            final List<String> problems =
-                    Files.exists(directory) ? StateInspection.problemsOf(directory, config) : List.of();
+            final List<StateInspection> inspections = Files.exists(directory)
+                    ? StateInspection.allIn(directory, new StateInspection.ConfigFile(file, config))
+                    : List.of();
+            inspections.forEach(each -> each.notes().forEach(note -> diagnosis.fine("state", note)));
+            final List<String> problems = inspections.stream()
+                    .flatMap(each -> each.problems().stream())
+                    .toList();
             problems.forEach(problem -> diagnosis.obstacle(
                     "state",
                     problem,

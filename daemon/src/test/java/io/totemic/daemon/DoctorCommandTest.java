@@ -6,6 +6,15 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.membership.StateFiles;
+import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.TieBreaker;
+import io.totemic.quorum.RosterFile;
+import io.totemic.quorum.core.Identity;
+import io.totemic.quorum.core.Roster;
+import io.totemic.quorum.core.RosterRecord;
+import io.totemic.quorum.core.TallyModes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,6 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +114,38 @@ final class DoctorCommandTest {
                 .examine(null);
 
         assertThat(said.toString()).containsPattern("OBSTACLE +state .*roster_1");
+    }
+
+    /** Node 1 has stored a cluster with node 2, and its file leaves that node out. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, 0, ok +state .*stored roster has nodes 1 2",
+        "false, 1, OBSTACLE +state .*will not count by it.*corosync-quorumtool -e 1"
+    })
+    void shouldSayBeforeTheStartWhetherTheFileWillCount(final boolean isTwoNode, final int status, final String finding)
+            throws IOException {
+        final Path file = config("secauth: off\ncluster_name: shop", LoneNode.freeUdpPort());
+        Files.writeString(file, Files.readString(file) + "quorum {\nprovider: corosync_votequorum\n}\n");
+        final Path state = Files.createDirectories(root.resolve("state"));
+        final Roster roster = new Roster(
+                new TreeMap<>(Map.of(NodeId.of(1), 1, NodeId.of(2), 1)),
+                2,
+                new TallyModes(isTwoNode, true, false, isTwoNode ? TieBreaker.NONE : TieBreaker.HIGHEST, false, false));
+        new RosterFile(StateFiles.in(state), NodeId.of(1))
+                .write(
+                        new RosterRecord(1, roster, Optional.empty(), new Identity(new ClusterId(7), 4, true, false)),
+                        "shop");
+
+        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+
+        assertThat(said.toString()).containsPattern(finding);
+        assertThat(diagnosis.conclude()).isEqualTo(status);
+        final StringWriter verified = new StringWriter();
+        assertThat(Daemon.commandLine("state")
+                        .setOut(new PrintWriter(verified, true))
+                        .execute("state", "verify", state.toString(), "-c", file.toString()))
+                .isEqualTo(status);
+        assertThat(verified.toString()).contains("The configuration file has nodes 1, 1 expected votes");
     }
 
     @Test

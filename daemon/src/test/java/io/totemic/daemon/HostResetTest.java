@@ -65,6 +65,8 @@ final class HostResetTest {
 
     @Test
     void shouldStartAfreshInAnotherClusterOfPcs() throws IOException {
+        assertThat(reset.sign("a")).isEmpty();
+        assertThat(reset.sign("b")).contains("totem.cluster_uuid is new");
         assertSetAsideOnce("b");
     }
 

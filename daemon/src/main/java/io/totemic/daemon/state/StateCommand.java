@@ -7,6 +7,7 @@ package io.totemic.daemon.state;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.state.StateInspection.ConfigFile;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
@@ -51,7 +52,7 @@ public final class StateCommand implements Callable<Integer> {
             defaultValue = "show",
             description = {
                 "show: list the files, and whose they are (the default).",
-                "verify: the same, and fail if one is damaged or foreign.",
+                "verify: the same, and fail if one is damaged or foreign, or the configuration would not count.",
                 "adopt: give the durable state to the cluster that the node starts in next.",
                 "set-aside: move roster and durable state into a subfolder, so that the node starts like a new one."
             })
@@ -91,8 +92,8 @@ public final class StateCommand implements Callable<Integer> {
             throw new CommandLine.ParameterException(commandLine, "--foreign is only for set-aside");
         }
         try {
-            final Optional<ClusterConfig> config = config();
-            final List<NodeFolder> folders = folders(config);
+            final Optional<ConfigFile> config = config();
+            final List<NodeFolder> folders = folders(config.map(ConfigFile::config));
             return switch (action) {
                 case "adopt" -> adopt(folders, new TextLines(commandLine.getOut()));
                 case "set-aside" -> setAside(theOnly(folders), new TextLines(commandLine.getOut()));
@@ -108,12 +109,12 @@ public final class StateCommand implements Callable<Integer> {
         }
     }
 
-    private Optional<ClusterConfig> config() throws IOException {
+    private Optional<ConfigFile> config() throws IOException {
         if (configFile != null) {
-            return Optional.of(ClusterConfig.load(configFile));
+            return Optional.of(new ConfigFile(configFile, ClusterConfig.load(configFile)));
         }
         return directory == null && Files.isReadable(USUAL_CONFIG)
-                ? Optional.of(ClusterConfig.load(USUAL_CONFIG))
+                ? Optional.of(new ConfigFile(USUAL_CONFIG, ClusterConfig.load(USUAL_CONFIG)))
                 : Optional.empty();
     }
 
@@ -149,12 +150,13 @@ public final class StateCommand implements Callable<Integer> {
         return folders.get(0);
     }
 
-    private int inspect(final List<NodeFolder> folders, final Optional<ClusterConfig> config, final PrintWriter out)
+    private int inspect(final List<NodeFolder> folders, final Optional<ConfigFile> config, final PrintWriter out)
             throws IOException {
         final List<String> problems = new ArrayList<>();
         for (final NodeFolder folder : folders) {
             final StateInspection inspection = new StateInspection(folder, config);
             inspection.lines().forEach(out::println);
+            inspection.notes().forEach(out::println);
             problems.addAll(inspection.problems());
         }
         problems.forEach(out::println);

@@ -5,12 +5,17 @@
 package io.totemic.daemon.state;
 
 import io.totemic.config.ClusterConfig;
+import io.totemic.daemon.HostReset;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.StateFiles;
+import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.Identity;
+import io.totemic.quorum.core.RosterRecord;
+import io.totemic.quorum.core.StartRehearsal;
+import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.replicated.core.ReplicaSet;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.storage.LifeStore;
@@ -29,9 +34,13 @@ import java.util.Optional;
 public final class StateInspection {
     private final NodeFolder folder;
     private final List<String> lines = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    StateInspection(final NodeFolder folder, final Optional<ClusterConfig> config) throws IOException {
+    /** A corosync.conf, and where it is. */
+    public record ConfigFile(Path path, ClusterConfig config) {}
+
+    StateInspection(final NodeFolder folder, final Optional<ConfigFile> configFile) throws IOException {
         this.folder = folder;
         final StateFiles files = StateFiles.in(folder.directory());
         final RosterFile file = new RosterFile(files, folder.node());
@@ -48,20 +57,44 @@ public final class StateInspection {
         for (final Path path : folder.stateFiles()) {
             describe(DurableStateFile.read(path), roster.identity(), lives.lives());
         }
-        final Optional<String> foreign = config.flatMap(known -> StoredState.foreignness(file, known));
+        final Optional<String> foreign = configFile.flatMap(known -> StoredState.foreignness(file, known.config()));
         if (foreign.isPresent() && folder.stateFiles().isEmpty()) {
-            lines.add(foreign.get() + ". The node sets it aside when it starts");
+            notes.add(foreign.get() + ". The node sets it aside when it starts");
         } else if (foreign.isPresent()) {
             problems.add(
                     foreign.get() + ". " + StoredState.remedy(folder.directory().toString(), folder.node()));
+        } else if (configFile.isPresent() && roster.record().isPresent()) {
+            compare(
+                    roster.record().get().of(roster.identity()),
+                    configFile.get(),
+                    !folder.stateFiles().isEmpty() || !lives.lives().isEmpty());
         }
     }
 
-    /** What is wrong with this directory for nodes of this configuration, each with its remedy. Blocks. */
-    public static List<String> problemsOf(final Path directory, final ClusterConfig config) throws IOException {
-        final List<String> all = new ArrayList<>();
+    /** Says what becomes of the stored roster when all nodes of the file start with it. */
+    private void compare(final RosterRecord stored, final ConfigFile file, final boolean hasData) throws IOException {
+        final VoteQuorumSettings settings = NodeSettings.quorumSettings(file.config(), folder.node());
+        if (!settings.hasProvider() || !settings.votes().containsKey(folder.node())) {
+            return;
+        }
+        final Optional<String> reset = HostReset.foresee(file.path(), folder);
+        final Optional<String> obstacle = StartRehearsal.obstacle(settings, stored, hasData);
+        if (reset.isPresent()) {
+            notes.add("This host was reset (" + reset.get()
+                    + "). The service corosync sets the roster aside when it starts");
+        } else if (obstacle.isPresent()) {
+            problems.add(obstacle.get());
+        } else if (!settings.roster().equals(stored.agreed())) {
+            notes.add("The configuration file has " + settings.roster() + ", and the stored roster has "
+                    + stored.agreed() + ". The file counts at the latest when all its nodes run with it");
+        }
+    }
+
+    /** Inspects the files of each node id in this directory, for nodes of this configuration. Blocks. */
+    public static List<StateInspection> allIn(final Path directory, final ConfigFile config) throws IOException {
+        final List<StateInspection> all = new ArrayList<>();
         for (final NodeFolder folder : NodeFolder.allIn(directory)) {
-            all.addAll(new StateInspection(folder, Optional.of(config)).problems);
+            all.add(new StateInspection(folder, Optional.of(config)));
         }
         return all;
     }
@@ -143,7 +176,13 @@ public final class StateInspection {
         return lines;
     }
 
-    List<String> problems() {
+    /** Where the files do not fit the configuration, but the node needs no help with that. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** What is wrong, each with its remedy. */
+    public List<String> problems() {
         return problems;
     }
 }
