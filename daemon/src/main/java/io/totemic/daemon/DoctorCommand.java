@@ -63,6 +63,7 @@ final class DoctorCommand implements Callable<Integer> {
         host.examineJava();
         host.examineMounts();
         host.examineNeighbours();
+        new ResourceExamination(diagnosis, root).examine();
         return diagnosis.conclude();
     }
 }

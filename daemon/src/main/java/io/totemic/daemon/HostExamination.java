@@ -5,14 +5,12 @@
 package io.totemic.daemon;
 
 import io.totemic.ipc.CorosyncClients;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -27,7 +25,6 @@ record HostExamination(Diagnosis diagnosis, Path root) {
     private static final long MEBIBYTE = 1024 * 1024;
     private static final long MEMORY_MIB = 512;
     private static final long SHARED_MEMORY_MIB = 128;
-    private static final long ANSWER_WITHIN_S = 10;
     private static final Pattern VERSION = Pattern.compile("Pacemaker (\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
 
     /** The first release that keeps ring sequences in 64 bits. */
@@ -124,18 +121,18 @@ record HostExamination(Diagnosis diagnosis, Path root) {
     }
 
     private void examinePacemaker() throws InterruptedException {
-        final Optional<Path> program = Stream.of("usr/sbin/pacemakerd", "usr/local/sbin/pacemakerd")
-                .map(root::resolve)
-                .filter(Files::exists)
-                .findFirst();
+        final Optional<HostProgram> program = HostProgram.find(root, "pacemakerd");
         if (program.isEmpty()) {
             diagnosis.fine("pacemaker", "is not installed");
             return;
         }
-        final Matcher version = VERSION.matcher(versionOf(program.get()));
+        final Matcher version = VERSION.matcher(
+                new String(program.get().answerTo("--version").orElse(new byte[0]), StandardCharsets.UTF_8));
         if (!version.find()) {
             diagnosis.warning(
-                    "pacemaker", program.get() + " does not tell its version", "make sure that it is 2.0.4 or newer");
+                    "pacemaker",
+                    program.get().path() + " does not tell its version",
+                    "make sure that it is 2.0.4 or newer");
         } else if (Arrays.compare(
                         IntStream.of(1, 2, 3)
                                 .map(part -> Integer.parseInt(version.group(part)))
@@ -148,23 +145,6 @@ record HostExamination(Diagnosis diagnosis, Path root) {
                     "upgrade Pacemaker to 2.0.4 or newer first");
         } else {
             diagnosis.fine("pacemaker", version.group());
-        }
-    }
-
-    private static String versionOf(final Path program) throws InterruptedException {
-        try {
-            final Process process = new ProcessBuilder(program.toString(), "--version")
-                    .redirectErrorStream(true)
-                    .start();
-            try {
-                return process.waitFor(ANSWER_WITHIN_S, TimeUnit.SECONDS)
-                        ? new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                        : "";
-            } finally {
-                process.destroyForcibly();
-            }
-        } catch (final IOException broken) {
-            return "";
         }
     }
 }
