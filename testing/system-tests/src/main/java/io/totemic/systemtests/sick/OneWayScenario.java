@@ -34,8 +34,8 @@ public final class OneWayScenario extends SickScenario {
             List.of(2, 3).forEach(node -> hosts.setDropping(node, fromFirst, true));
             ring.awaitRing(ring.nodesBut(1));
             claimStatus(ring, 2, 1, "packets from node 1 to node 2 are lost");
-            claimStatus(ring, 2, 1, "it cannot return while these packets are lost");
-            report().say("%s", status(ring, 2));
+            // Only a node that still hears node 1 has it in quarantine.
+            claimStatus(ring, 4, 1, "it cannot return while these packets are lost");
 
             List.of(2, 3).forEach(node -> hosts.setDropping(node, fromFirst, false));
             report().say("node 1 has returned to ring %s", ring.awaitRing().ringId());
