@@ -124,6 +124,11 @@ final class ClientLoop extends AbstractExecutorService implements Runnable {
     }
 
     private void turn() {
+        // Clients that never pause keep the own tasks coming, and must not shut out the ring or the watchdog.
+        final Runnable overdue = ownTasks.isEmpty() ? null : foreignTasks.poll();
+        if (overdue != null) {
+            run(overdue);
+        }
         for (int i = 0; i < TASKS_BETWEEN_POLLS; i++) {
             final Runnable own = ownTasks.pollFirst();
             final Runnable task = own == null ? foreignTasks.poll() : own;
