@@ -47,6 +47,7 @@ public final class CorosyncConfParser {
         final TotemSection totem =
                 new TotemSection(findings, totemValues, link, nodeList.link(), nodeList.count(), totemic);
         file.all("uidgid").forEach(users -> SectionValues.of(findings, "uidgid", List.of(users)));
+        ResourcesSection.read(findings, file);
         final TransportSection transport = new TransportSection(findings, totemic, link);
         final QuorumSection quorum = new QuorumSection(
                 findings,

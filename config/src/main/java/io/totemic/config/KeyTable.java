@@ -27,11 +27,12 @@ final class KeyTable {
             system |
             totemic |
             uidgid |
-            resources | the watchdog service does not exist in this version
-            resources.system | the watchdog service does not exist in this version
-            resources.system.memory_used | the watchdog service does not exist in this version
-            resources.process | the watchdog service does not exist in this version
-            resources.process.memory_used | the watchdog service does not exist in this version
+            resources |
+            resources.system |
+            resources.system.memory_used |
+            resources.system.load_15min |
+            resources.process | programs register themselves there while they run, through libsam
+            resources.process.memory_used | the memory of a process is not measured
             nozzle | there is no knet, so there is no virtual network interface
             pload | the load-test service does not exist in this version
             qb | clients are always served over shared memory
@@ -156,6 +157,20 @@ final class KeyTable {
             [uidgid]
             uid | string | | | | User, by name or number, whose programs may connect with Corosync's client libraries; root always may. The section may be repeated, also in files in the directory uidgid.d.
             gid | string | | | | The same for a group.
+
+            [resources]
+            watchdog_device | string | | off | | Watchdog device that the daemon feeds while it is healthy, such as /dev/watchdog. The device resets the host if the daemon hangs or crashes. A node inside an application ignores this whole section.
+            watchdog_timeout | u32 | s | 6 | 0..4294967295 | Time without feeding after which the device resets the host. A value outside 2..120 selects the default. Too small: a pause of the daemon resets the host. Too large: a hung daemon is noticed late.
+
+            [resources.system.memory_used]
+            max | string | | | | Percentage of memory and swap in use above which this resource has failed. Without this key nothing is measured.
+            poll_period | u64 | ms | 3000 | 0..18446744073709551615 | Time between two measurements. A value outside 500..120000 selects the default. Too small: needless work. Too large: a failure is noticed late.
+            recovery | string | | none | | What a failure causes: with watchdog or quit the device is no longer fed, reboot and shutdown restart or switch off the host without stopping anything, and none only logs it.
+
+            [resources.system.load_15min]
+            max | string | | | | Load average over 15 minutes above which this resource has failed. Without this key nothing is measured.
+            poll_period | u64 | ms | 3000 | 0..18446744073709551615 | Time between two measurements. A value outside 500..120000 selects the default. Too small: needless work. Too large: a failure is noticed late.
+            recovery | string | | none | | What a failure causes: with watchdog or quit the device is no longer fed, reboot and shutdown restart or switch off the host without stopping anything, and none only logs it.
 
             [totemic]
             timeouts | word | | usual | usual, short | short is for nodes on one switch: the defaults in section totem become token 1000 and token_coefficient 100, so that the failure of a host is detected three times faster. Must be the same on all nodes.

@@ -100,7 +100,12 @@ final class SectionValues {
         return Long.parseLong(isSet(name) ? values.get(name).value() : key(name).defaultText());
     }
 
-    /** The same as an int; only for keys whose range fits. */
+    /** The default of a numeric key. */
+    long defaultOf(final String name) {
+        return Long.parseLong(key(name).defaultText());
+    }
+
+    /** The value of a numeric key as an int; only for keys whose range fits. */
     int integer(final String name) {
         return Math.toIntExact(number(name));
     }

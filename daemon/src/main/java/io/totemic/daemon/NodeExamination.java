@@ -45,7 +45,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
     private static final Map<String, String> MISSED = Map.of(
             ".*ring\\d_addr", "give all nodes an address on this link, and do not use multicast",
             "totem\\.interface\\.knet_transport", "let UDP through the firewall",
-            "resources.*", "if Corosync feeds a watchdog, let systemd do that (RuntimeWatchdogSec)",
+            "resources\\.(system|watchdog).*", "correct the value, if this host relies on the watchdog service",
             "nozzle.*", "move what uses this device to a real interface");
 
     /** Examines the node with this id; with null, the one that has an address of this host. */

@@ -10,7 +10,9 @@ import io.totemic.config.ConfigException;
 import io.totemic.config.ConfigNotice;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.ParsedConfig;
+import io.totemic.config.ResourcesConfig;
 import io.totemic.daemon.recorder.FlightRecorder;
+import io.totemic.daemon.watchdog.WatchdogService;
 import io.totemic.ipc.linux.SystemLog;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
@@ -167,9 +169,11 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             ServiceProcess.begin(service);
         }
         HangupSignal.watch(NodeLogging::reopen);
+        final WatchdogService watchdog = new WatchdogService(ResourcesConfig.of(edition.text()));
         final AtomicReference<RunningNode> running = new AtomicReference<>();
         final ShutdownSignal signal = ShutdownSignal.watch(() -> {
             MAIN.info("Node was shut down by a signal");
+            watchdog.stop();
             final RunningNode node = running.get();
             if (node != null) {
                 node.stop();
@@ -180,6 +184,7 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
             return ExitStatus.OK;
         });
         final ReloadableFile file = new ReloadableFile(configFile, edition);
+        file.afterReload(next -> watchdog.configure(ResourcesConfig.of(next.text())));
         final CompletableFuture<String> unserved = new CompletableFuture<>();
         try {
             running.set(RunningNode.start(
@@ -197,10 +202,11 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
                 running.get().stop();
                 throw ClientService.failure(unserved.join());
             }
+            watchdog.start(running.get().system(), running.get().totemic());
             MAIN.info("HTTP on {}", running.get().httpUrl());
             running.get().httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
             final CompletableFuture<String> outdated = file.whenOutdated().toCompletableFuture();
-            file.whenOutdated().thenRunAsync(running.get()::stop);
+            file.whenOutdated().thenRunAsync(watchdog::stop).thenRunAsync(running.get()::stop);
             running.get().awaitEnd();
             if (outdated.isDone()) {
                 throw new StartFailure(ExitStatus.CONFIGURATION, outdated.join());

@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -61,6 +62,7 @@ final class ReloadableFile implements ConfigurationFile {
     private volatile TotemicNode node;
     private volatile KeyReload keys;
     private volatile ServedConfiguration clients;
+    private volatile Consumer<ConfigEdition> afterReload = edition -> {};
 
     /** For a node that runs with {@code running}, which was read from {@code file}. */
     ReloadableFile(final Path file, final ConfigEdition running) {
@@ -88,6 +90,11 @@ final class ReloadableFile implements ConfigurationFile {
     void tellClients(final ServedConfiguration configuration) {
         clients = configuration;
         blocking.execute(this::publishVersions);
+    }
+
+    /** Passes each edition that a reload has applied to {@code follower}, from now on. */
+    void afterReload(final Consumer<ConfigEdition> follower) {
+        afterReload = follower;
     }
 
     /** Completes with the reason if the node must end, because the others have a later file. */
@@ -209,5 +216,6 @@ final class ReloadableFile implements ConfigurationFile {
             clients.change(running.config(), next.written());
         }
         keys.activate();
+        afterReload.accept(running);
     }
 }

@@ -88,6 +88,18 @@ public final class ServedKeys implements Extension {
         };
     }
 
+    /** Whether clients are served, so that there is a map. */
+    public boolean isServed() {
+        return cmap != null;
+    }
+
+    /** Sets a key as the node does, also one that users may not change. Does nothing if no clients are served. */
+    public void publish(final String key, final CmapValue value) {
+        if (isServed()) {
+            cmap.tell(Cmap.Publish.of(key, value));
+        }
+    }
+
     /** Deletes a key. */
     public CompletionStage<Cmap.Answer> delete(final String key) {
         return ask(replyTo -> new Cmap.Delete(Cmap.Name.CONFIGURATION, key, replyTo));

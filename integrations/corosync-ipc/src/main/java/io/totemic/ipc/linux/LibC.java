@@ -20,7 +20,10 @@ final class LibC {
     static final int SOCK_CLOEXEC = 0x80000;
     static final int SOL_SOCKET = 1;
     static final int SO_PEERCRED = 17;
+    static final int O_WRONLY = 1;
+    static final int O_NONBLOCK = 0x800;
     static final int O_RDWR = 2;
+    static final int O_CLOEXEC = 0x80000;
     static final int O_CREAT = 0x40;
     static final int O_EXCL = 0x80;
     static final int O_NOFOLLOW = System.getProperty("os.arch").equals("aarch64") ? 0x8000 : 0x20000;
@@ -86,6 +89,12 @@ final class LibC {
     static native String gnu_get_libc_version();
 
     static native int geteuid();
+
+    static native int ioctl(int descriptor, long request, long argument);
+
+    static native int reboot(int command);
+
+    static native String strerror(int errno);
 
     static native int prctl(int option, long second, long third, long fourth, long fifth);
 

@@ -1,0 +1,30 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.ipc.linux;
+
+import java.io.IOException;
+
+/** Ends the system at once, without stopping services or writing back files. Source: reboot(2). */
+public enum HostPower {
+    RESTART(0x01234567),
+    OFF(0x4321FEDC);
+
+    private final int command;
+
+    HostPower(final int command) {
+        this.command = command;
+    }
+
+    /**
+     * Does not return if it works.
+     *
+     * @throws IOException if this process may not do it
+     */
+    public void apply() throws IOException {
+        if (LibC.reboot(command) != 0) {
+            throw new IOException(LibC.strerror(LibC.errno()));
+        }
+    }
+}
