@@ -34,9 +34,22 @@ public final class NodeSet implements Iterable<NodeId> {
 
     /** A set of these nodes; duplicates are ignored. */
     public static NodeSet copyOf(final Collection<NodeId> nodes) {
-        return nodes.isEmpty()
+        final NodeId[] sorted = nodes.toArray(new NodeId[0]);
+        Arrays.sort(sorted);
+        int distinct = 0;
+        for (final NodeId node : sorted) {
+            if (distinct == 0 || !node.equals(sorted[distinct - 1])) {
+                sorted[distinct++] = node;
+            }
+        }
+        return ofFirst(sorted, distinct);
+    }
+
+    /** Takes over an array whose first {@code count} nodes are distinct and ascending. */
+    private static NodeSet ofFirst(final NodeId[] ascending, final int count) {
+        return count == 0
                 ? EMPTY
-                : new NodeSet(nodes.stream().sorted().distinct().toArray(NodeId[]::new));
+                : new NodeSet(count == ascending.length ? ascending : Arrays.copyOf(ascending, count));
     }
 
     public int size() {
@@ -83,12 +96,30 @@ public final class NodeSet implements Iterable<NodeId> {
 
     /** Whether every node of this set is in {@code other}. */
     public boolean isSubsetOf(final NodeSet other) {
+        if (size() > other.size()) {
+            return false;
+        }
+        int at = 0;
         for (final NodeId node : ascending) {
-            if (!other.contains(node)) {
+            at = other.skipBelow(node, at);
+            if (!other.has(node, at)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The first index from {@code from} on whose node is not below this one. Walks two sets side by side. */
+    private int skipBelow(final NodeId node, final int from) {
+        int at = from;
+        while (at < ascending.length && ascending[at].compareTo(node) < 0) {
+            at++;
+        }
+        return at;
+    }
+
+    private boolean has(final NodeId node, final int at) {
+        return at < ascending.length && ascending[at].value() == node.value();
     }
 
     /** This set and {@code node}. */
@@ -113,7 +144,7 @@ public final class NodeSet implements Iterable<NodeId> {
 
     /** The difference. */
     public NodeSet minus(final NodeSet other) {
-        return select(other, false);
+        return other.isEmpty() ? this : select(other, false);
     }
 
     /** The intersection. */
@@ -122,13 +153,16 @@ public final class NodeSet implements Iterable<NodeId> {
     }
 
     private NodeSet select(final NodeSet other, final boolean contained) {
-        final List<NodeId> kept = new ArrayList<>(ascending.length);
+        final NodeId[] kept = new NodeId[ascending.length];
+        int count = 0;
+        int at = 0;
         for (final NodeId node : ascending) {
-            if (other.contains(node) == contained) {
-                kept.add(node);
+            at = other.skipBelow(node, at);
+            if (other.has(node, at) == contained) {
+                kept[count++] = node;
             }
         }
-        return kept.size() == ascending.length ? this : copyOf(kept);
+        return count == ascending.length ? this : ofFirst(kept, count);
     }
 
     /**
@@ -163,7 +197,8 @@ public final class NodeSet implements Iterable<NodeId> {
 
     @Override
     public Iterator<NodeId> iterator() {
-        return asList().iterator();
+        // This iterator cannot remove, and so needs no copy.
+        return Arrays.asList(ascending).iterator();
     }
 
     @Override

@@ -5,6 +5,7 @@
 package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -51,7 +52,10 @@ public record PrimaryRule(SortedMap<NodeId, Integer> votes, TieBreaker tieBreake
 
     /** Whether these nodes have more than half of the roster's votes, or half of them and the tie-breaker. */
     public boolean isMajority(final NodeSet nodes) {
-        final long lead = 2 * votesOf(nodes) - votesOf(nodes());
+        long lead = 0;
+        for (final Map.Entry<NodeId, Integer> each : votes.entrySet()) {
+            lead += nodes.contains(each.getKey()) ? each.getValue() : -each.getValue();
+        }
         // Corosync's tie-breaker moves with the membership, so that two halves can each have theirs. This one stays.
         return lead > 0
                 || (lead == 0

@@ -53,6 +53,11 @@ public record Pulse(NodeId sender, long life, long stampNs, Body body, Suspects 
      */
     public record Suspects(NodeSet late, NodeSet silent, NodeSet stalling) {
         public static final Suspects NONE = new Suspects(NodeSet.EMPTY, NodeSet.EMPTY, NodeSet.EMPTY);
+
+        /** Whether nobody is suspected of anything. */
+        public boolean isEmpty() {
+            return late.isEmpty() && silent.isEmpty() && stalling.isEmpty();
+        }
     }
 
     public Pulse {

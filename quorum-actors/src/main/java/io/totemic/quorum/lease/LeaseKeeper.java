@@ -210,9 +210,10 @@ public final class LeaseKeeper {
                 detector.banned(),
                 term.value().basis().rule());
         if (!news.equals(told)) {
-            told = news;
             environment.membership().tell(news);
         }
+        // Also if the two are equal, so that the next comparison meets the same rule and need not compare its votes.
+        told = news;
     }
 
     private void publish() {

@@ -55,4 +55,15 @@ final class Echoes {
         }
         return LeaseTerm.PAST_NS;
     }
+
+    /** Whether {@link #leaseUntilNs} may be later than {@code ns}. Much cheaper to find out than that time. */
+    boolean outlast(final long ns, final NodeId self, final PrimaryRing ring) {
+        final List<NodeId> bound = new ArrayList<>();
+        untilNs.forEach((node, promisedNs) -> {
+            if (promisedNs > ns) {
+                bound.add(node);
+            }
+        });
+        return ring.needsOneOf(NodeSet.copyOf(bound).plus(self));
+    }
 }

@@ -319,7 +319,10 @@ public final class Lease {
     void onEcho(final Pulse pulse, final Pulse.Echo echo, final long nowNs) {
         if (hasPromisedLease() && isOfMember(pulse)) {
             echoes.onEcho(pulse.sender(), echo, primary, nowNs);
-            recount();
+            // Of all the echoes to one question, only the one that completes a majority prolongs the lease.
+            if (echoes.outlast(echoesUntilNs, settings.self(), primary)) {
+                recount();
+            }
         }
     }
 

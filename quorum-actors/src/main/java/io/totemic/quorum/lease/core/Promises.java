@@ -139,12 +139,16 @@ final class Promises {
 
     /** A process has ended, and so have the promises to it. */
     void onEnded(final long life, final boolean isHearsay) {
+        if (endedLives.contains(life)) {
+            // Every pulse repeats the last ends.
+            return;
+        }
         boolean isKnown = !isHearsay;
         for (final Promise promise : promises.values()) {
             isKnown |= promise.life == life && !promise.hasEnded;
             promise.hasEnded |= promise.life == life;
         }
-        if (isKnown && !endedLives.contains(life)) {
+        if (isKnown) {
             if (endedLives.size() == Pulse.ENDED_MAX) {
                 endedLives.removeFirst();
             }

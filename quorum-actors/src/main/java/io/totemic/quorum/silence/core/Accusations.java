@@ -64,8 +64,13 @@ record Accusations(
     }
 
     private NodeSet byMajority(final Function<Pulse.Suspects, NodeSet> list, final PrimaryRule rule) {
+        final NodeSet accused = list.apply(own).and(members);
+        if (accused.isEmpty()
+                || !rule.isMajority(NodeSet.copyOf(reports.keySet()).plus(self))) {
+            return NodeSet.EMPTY;
+        }
         NodeSet found = NodeSet.EMPTY;
-        for (final NodeId node : list.apply(own).and(members)) {
+        for (final NodeId node : accused) {
             final List<NodeId> accusers = reports.keySet().stream()
                     .filter(member -> list.apply(reports.get(member)).contains(node))
                     .toList();
@@ -86,9 +91,13 @@ record Accusations(
     /** Pairs of members that miss each other. A link that works one way brings neither of them an answer. */
     private List<NodeSet> brokenLinks(final Function<Pulse.Suspects, NodeSet> list) {
         final List<NodeSet> links = new ArrayList<>();
+        final NodeSet reporters = NodeSet.copyOf(reports.keySet());
+        if (byAnybody(list).and(reporters).isEmpty()) {
+            return links;
+        }
         reports.forEach((one, suspects) -> {
-            for (final NodeId other : list.apply(suspects)) {
-                final Pulse.Suspects ofOther = reports.getOrDefault(other, Pulse.Suspects.NONE);
+            for (final NodeId other : list.apply(suspects).and(reporters)) {
+                final Pulse.Suspects ofOther = reports.get(other);
                 // A member that misses this node too has more wrong with it than one link.
                 if (list.apply(ofOther).contains(one)
                         && !suspects.late().plus(ofOther.late()).contains(self)) {

@@ -11,6 +11,8 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.message.Pulse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -50,17 +52,24 @@ final class Suspicions {
     private long termNs;
     private long readmittingUntilNs = LeaseTerm.PAST_NS;
 
+    /** Before this time nobody suspects anybody, so a pulse need not cause a look at all peers. */
+    private long calmUntilNs = LeaseTerm.PAST_NS;
+
     Suspicions(final NodeId self) {
         this.self = self;
     }
 
     void configure(final long newTermNs) {
-        termNs = newTermNs;
+        if (newTermNs != termNs) {
+            termNs = newTermNs;
+            calmUntilNs = LeaseTerm.PAST_NS;
+        }
     }
 
     /** A ring whose members all understand pulses is installed. */
     void onInstalled(final RegularConfiguration ring, final ToLongFunction<NodeId> lifeOf, final long nowNs) {
         members = ring.members();
+        calmUntilNs = LeaseTerm.PAST_NS;
         forgetRestarted(lifeOf);
         for (final NodeId node : members.minus(self)) {
             final boolean isNew = ring.joined().contains(node) || !peers.containsKey(node);
@@ -114,6 +123,7 @@ final class Suspicions {
         final long gapMaxNs = members.contains(pulse.sender()) ? 2 * ninthNs : 5 * ninthNs / 2;
         if (isWatching && nowNs - peer.heardNs > gapMaxNs) {
             peer.stalls.onGap(nowNs - peer.heardNs, nowNs);
+            calmUntilNs = LeaseTerm.PAST_NS;
         }
         peer.heardNs = nowNs;
         if (isAnswer) {
@@ -125,11 +135,17 @@ final class Suspicions {
         if (peer.report == null || pulse.stampNs() >= peer.report.stampNs()) {
             peer.report = pulse;
             peer.reportedNs = nowNs;
+            if (isAccusing(peer)) {
+                calmUntilNs = LeaseTerm.PAST_NS;
+            }
         }
     }
 
     /** Whom this node suspects. */
     Pulse.Suspects suspects(final long nowNs) {
+        if (isCalm(nowNs)) {
+            return Pulse.Suspects.NONE;
+        }
         return new Pulse.Suspects(
                 where(peer -> isLate(peer.answeredNs, nowNs)),
                 where(peer -> nowNs - peer.answeredNs >= termNs),
@@ -139,9 +155,11 @@ final class Suspicions {
     /** What the other members that are in touch with this node suspect, if they suspect anybody. */
     Accusations accusations(final long nowNs) {
         final TreeMap<NodeId, Pulse.Suspects> reports = new TreeMap<>();
+        if (isCalm(nowNs)) {
+            return new Accusations(self, members, Pulse.Suspects.NONE, reports, NodeSet.EMPTY);
+        }
         peers.forEach((node, peer) -> {
-            if (peer.report != null
-                    && !peer.report.suspects().equals(Pulse.Suspects.NONE)
+            if (isAccusing(peer)
                     && members.contains(node)
                     && !isLate(Math.min(peer.answeredNs, peer.reportedNs), nowNs)) {
                 reports.put(node, peer.report.suspects());
@@ -187,6 +205,24 @@ final class Suspicions {
         return nowNs < readmittingUntilNs;
     }
 
+    private boolean isCalm(final long nowNs) {
+        if (nowNs >= calmUntilNs) {
+            long untilNs = Deadlines.NONE;
+            for (final Peer peer : peers.values()) {
+                if (isAccusing(peer) || peer.stalls.isStalling(nowNs) || peer.unsteadyNs > nowNs - termNs) {
+                    return false;
+                }
+                untilNs = Math.min(untilNs, peer.answeredNs + 2 * termNs / PULSES_IN_TERM);
+            }
+            calmUntilNs = untilNs;
+        }
+        return nowNs < calmUntilNs;
+    }
+
+    private static boolean isAccusing(final Peer peer) {
+        return peer.report != null && !peer.report.suspects().isEmpty();
+    }
+
     private boolean isMissingAnswers(final Peer peer, final long nowNs) {
         return nowNs - peer.answeredNs > 2 * termNs / PULSES_IN_TERM;
     }
@@ -196,12 +232,12 @@ final class Suspicions {
     }
 
     private NodeSet where(final Predicate<Peer> condition) {
-        NodeSet found = NodeSet.EMPTY;
+        final List<NodeId> found = new ArrayList<>();
         for (final Map.Entry<NodeId, Peer> each : peers.entrySet()) {
             if (condition.test(each.getValue())) {
-                found = found.plus(each.getKey());
+                found.add(each.getKey());
             }
         }
-        return found;
+        return NodeSet.copyOf(found);
     }
 }
