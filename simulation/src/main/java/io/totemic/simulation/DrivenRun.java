@@ -209,6 +209,11 @@ public final class DrivenRun {
         network.narrow(from, to, maxBytes);
     }
 
+    /** How many frames the network has carried so far. */
+    public long carriedFrames() {
+        return network.counts().carried();
+    }
+
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public void heal() {
         nodes.heal();

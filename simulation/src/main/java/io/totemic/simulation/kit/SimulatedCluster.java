@@ -367,6 +367,11 @@ public final class SimulatedCluster {
         return run.view(NodeId.of(node));
     }
 
+    /** How many frames the network has carried so far. A frame to several nodes counts once for each. */
+    public long carriedFrames() {
+        return run.carriedFrames();
+    }
+
     /** The nodes that are up. */
     public NodeSet up() {
         return NodeSet.copyOf(all.asList().stream().filter(run::isUp).toList());

@@ -71,7 +71,10 @@ public enum HistoryKind {
     ROLLING_RESTARTS(cluster -> new RollingRestarts(cluster)),
 
     /** Hosts that are dead, or only seem so, are replaced as pcs, pvecm or a playbook does it. */
-    REPLACEMENTS(cluster -> new ReplacementHistory(cluster));
+    REPLACEMENTS(cluster -> new ReplacementHistory(cluster)),
+
+    /** A group on many nodes with {@code silence}, which must get over a cut host, a cut rack and restarts quickly. */
+    MANY_NODES(ManyNodesHistory::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

@@ -84,6 +84,8 @@ public record Variation(
             case LEASES -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.BLOCKED_REPLICAS);
             // It draws silence and blocks replicas itself, because what it demands depends on them.
             case SICK -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.LEASED_READS);
+            // Its limits hold for the one silence that it sets itself.
+            case MANY_NODES -> EnumSet.noneOf(Setting.class);
         };
     }
 
@@ -93,6 +95,7 @@ public record Variation(
             case LARGE_MAP, LARGE_LOCK_TABLE -> List.of(5, 5, 6);
             // The operator runs the cluster on some of these hosts.
             case PEOPLE -> List.of(3, 4, 5, 5);
+            case MANY_NODES -> List.of(8, 12, 16, 24);
             default -> List.of(3, 3, 4, 4, 5, 5, 6, 7);
         };
     }
