@@ -6,6 +6,7 @@ package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.compare.CompareCommand;
 import io.totemic.benchmarks.compare.CompareLinksCommand;
+import io.totemic.benchmarks.compare.CompareManyCommand;
 import io.totemic.benchmarks.compare.LatencyCommand;
 import io.totemic.benchmarks.compare.member.JGroupsMemberCommand;
 import io.totemic.benchmarks.compare.member.TotemicMemberCommand;
@@ -43,6 +44,7 @@ public final class Bench implements CommandProvider {
                         new AllCommand(),
                         new CompareCommand(),
                         new CompareLinksCommand(),
+                        new CompareManyCommand(),
                         new CompareMapsCommand(),
                         new FailoverCommand(),
                         new FootprintCommand(),

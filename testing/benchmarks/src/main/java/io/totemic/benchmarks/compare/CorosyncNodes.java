@@ -84,11 +84,16 @@ public final class CorosyncNodes extends Cluster {
 
     /** Without real-time priority. */
     CorosyncNodes atNormalPriority() {
+        return withSection("system", "sched_rr: no");
+    }
+
+    /** Adds a section with one line to the file of each node. */
+    CorosyncNodes withSection(final String section, final String line) {
         try {
             for (final int node : nodes(nodeCount)) {
                 Files.writeString(
                         own(node).resolve("corosync.conf"),
-                        "system {\n    sched_rr: no\n}\n",
+                        section + " {\n    " + line + "\n}\n",
                         StandardOpenOption.APPEND);
             }
         } catch (final IOException failure) {
