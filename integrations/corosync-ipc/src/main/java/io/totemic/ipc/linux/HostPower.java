@@ -8,14 +8,11 @@ import java.io.IOException;
 
 /** Ends the system at once, without stopping services or writing back files. Source: reboot(2). */
 public enum HostPower {
-    RESTART(0x01234567),
-    OFF(0x4321FEDC);
+    RESTART,
+    OFF;
 
-    private final int command;
-
-    HostPower(final int command) {
-        this.command = command;
-    }
+    private static final int RESTART_COMMAND = 0x01234567;
+    private static final int OFF_COMMAND = 0x4321FEDC;
 
     /**
      * Does not return if it works.
@@ -23,7 +20,7 @@ public enum HostPower {
      * @throws IOException if this process may not do it
      */
     public void apply() throws IOException {
-        if (LibC.reboot(command) != 0) {
+        if (LibC.reboot(this == RESTART ? RESTART_COMMAND : OFF_COMMAND) != 0) {
             throw new IOException(LibC.strerror(LibC.errno()));
         }
     }

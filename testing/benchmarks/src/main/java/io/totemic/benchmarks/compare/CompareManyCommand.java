@@ -115,7 +115,7 @@ public final class CompareManyCommand extends Scenario {
         final Sent after = Sent.by(ring);
         final long formed = ring.formations() - formations;
         report().row(
-                        "%s, idle: a node sends %d packets and %d kB a second, and takes %.1f %% of a core; %d configurations",
+                        "%s: an idle node sends %d packets/s and %d kB/s, and takes %.1f %% of a core; %d new rings",
                         ring.contender().label(),
                         1000 * (after.packets - before.packets) / halfMs,
                         (after.bytes - before.bytes) / halfMs,
