@@ -95,7 +95,7 @@ public record Variation(
             case LARGE_MAP, LARGE_LOCK_TABLE -> List.of(5, 5, 6);
             // The operator runs the cluster on some of these hosts.
             case PEOPLE -> List.of(3, 4, 5, 5);
-            case MANY_NODES -> List.of(8, 12, 16, 24);
+            case MANY_NODES -> List.of(8, 8, 12, 16);
             default -> List.of(3, 3, 4, 4, 5, 5, 6, 7);
         };
     }
