@@ -434,7 +434,7 @@ public final class RingTally {
 
     private int dueDeviceVotes() {
         final int counted = rosters.deciding().deviceVotes();
-        final int due = deviceReports.votes(counted, rosters.agreed().nodes().isSubsetOf(members));
+        final int due = deviceReports.votes(counted, rosters.areAllPresentOrGivenUp(members));
         // The ring may need them to agree on the roster without them.
         return rosters.isChanging() ? Math.max(due, counted) : due;
     }

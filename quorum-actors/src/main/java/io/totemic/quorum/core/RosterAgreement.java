@@ -270,6 +270,11 @@ final class RosterAgreement {
         vetoes.excuseDamage();
     }
 
+    /** Whether no absent node can still count on the votes of a device. */
+    boolean areAllPresentOrGivenUp(final NodeSet present) {
+        return latest.agreed().nodes().isSubsetOf(present) || current.isDeviceLimited();
+    }
+
     /** What to add to the refusal of expected votes: the command that the operator may have meant, or nothing. */
     String adviceOnExpectedVotes() {
         if (!dependsOnDevice()) {

@@ -88,6 +88,15 @@ final class ReplacementTest {
         assertThat(done).contains(ReplacementHistory.COMMANDS, "returns of removed nodes");
     }
 
+    /** A dead device kept the votes that it had for nodes that were given up, so a second command was needed. */
+    @Test
+    void shouldCountTheDeviceByTheFilesOnceTheAbsentNodesAreGivenUp() {
+        Histories.drawn(HistoryKind.REPLACEMENTS, OptionalInt.empty()).run(52, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     private static List<Integer> nodes(final String digits) {
         return digits.chars().mapToObj(digit -> digit - '0').toList();
     }
