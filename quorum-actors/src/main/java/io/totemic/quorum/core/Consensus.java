@@ -36,9 +36,14 @@ final class Consensus {
             said.forEach((sender, infos) -> infos.forEach(info -> tally.onNodeInfo(sender, info)));
             tally.finishSync();
         }
-        if (isDeviceLimited()) {
-            // Otherwise a member that has just started would soon impose the expected votes of its roster.
-            tallies.values().stream().filter(tally -> !tally.isDeviceLimited()).forEach(VoteTally::giveUpAbsentNodes);
+        final int votesLeft =
+                tallies.values().stream().mapToInt(VoteTally::votesLeft).max().orElse(0);
+        if (votesLeft > 0) {
+            // Otherwise a member that has just started would soon impose the expected votes of its roster. It takes the
+            // operator's number: this ring may be only a part of the nodes that were left.
+            tallies.values().stream()
+                    .filter(tally -> !tally.isDeviceLimited())
+                    .forEach(tally -> tally.limitDeviceTo(votesLeft));
         }
         settle();
     }

@@ -27,7 +27,7 @@ record QuorumlessChange(Roster agreed, Consensus count, NodeSet informed, boolea
         final boolean isWhole = roster.nodes().equals(ring);
         if (capabilities.has(Capability.REPLACED_NODES)
                 && !roster.equals(agreed)
-                && (onlyWaitsForAll() || (isWhole && (isSurvivorOfTwoNode() || isDecidingHalf())))) {
+                && (onlyWaitsForAll() || (isWhole && (isSurvivorOfTwoNode(roster) || isDecidingHalf())))) {
             return true;
         }
         final boolean hasDevices = capabilities.has(Capability.QUORUM_DEVICES);
@@ -55,9 +55,13 @@ record QuorumlessChange(Roster agreed, Consensus count, NodeSet informed, boolea
                 && count.withoutWaitingForAll().isQuorate();
     }
 
-    /** The other node may have gone on alone, so a replicated state here could lack writes that were confirmed. */
-    private boolean isSurvivorOfTwoNode() {
+    /**
+     * The other node may have gone on alone, so a replicated state here could lack writes that were confirmed. A new
+     * node must be present, because a file with this node alone may be left over from before the other one was added.
+     */
+    private boolean isSurvivorOfTwoNode(final Roster roster) {
         return agreed.modes().isTwoNode()
+                && !roster.nodes().isSubsetOf(agreed.nodes())
                 && !hasData
                 && agreed.votesOf(informed) > 0
                 && count.withoutWaitingForAll().isQuorate();

@@ -231,9 +231,19 @@ public final class VoteTally {
      * without it. That lasts until a node with a vote joins, or the roster or the expected votes change.
      */
     void giveUpAbsentNodes() {
+        limitDeviceTo(Math.max(1, votesOfMembers()));
+    }
+
+    /** Expects this many votes of nodes, which an operator has said are all that is left. */
+    void limitDeviceTo(final int votesLeft) {
         isDeviceLimited = true;
         waitForAll(false);
-        expect(Math.max(1, votesOfMembers()));
+        expect(votesLeft);
+    }
+
+    /** The votes that were left when absent nodes were given up; 0 if none are given up. */
+    int votesLeft() {
+        return isDeviceLimited ? expectedVotesBarrier : 0;
     }
 
     /** The device counts with all its votes again, from the next decision on. */

@@ -43,7 +43,10 @@ final class ReplacedNodesTest {
                         false),
                 false,
                 SECOND_NS,
-                words.contains("device") ? Optional.of(new DeviceSettings(1, SECOND_NS, SECOND_NS)) : Optional.empty(),
+                words.contains("device")
+                        ? Optional.of(new DeviceSettings(
+                                words.contains("lms") ? digits.length() - 1 : 1, SECOND_NS, SECOND_NS))
+                        : Optional.empty(),
                 0);
     }
 
@@ -51,7 +54,7 @@ final class ReplacedNodesTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             12,    23,    two wait,      false,
-            12,    2,     two wait,      false,
+            12,    2,     two wait,      false, 1
             12,    23,    two wait,      true,  1
             12,    23,    device,        false, 1
             23,    24,    device,        false, 1
@@ -94,15 +97,51 @@ final class ReplacedNodesTest {
     @Test
     void shouldKeepWaitingForAllOnARingWithAnEarlierBuild() {
         final IdealCluster cluster = withoutNodeOne("two wait");
-        cluster.edit(file(2, "2", "plain"));
-
-        cluster.start(node(2));
+        cluster.edit(file(2, "23", "two wait"));
+        cluster.edit(file(3, "23", "two wait"));
+        cluster.partition(List.of(Clusters.range(2, 3)));
+        cluster.start(Clusters.range(2, 3));
         assertThat(cluster.verdict(node(2)).isQuorate()).isFalse();
 
         cluster.add(Capability.REPLACED_NODES);
-        cluster.start(node(2));
+        cluster.start(Clusters.range(2, 3));
         assertThat(cluster.verdict(node(2)).isQuorate()).isTrue();
-        assertThat(cluster.status(node(2)).roster().nodes()).isEqualTo(NodeSet.of(node(2)));
+        assertThat(cluster.status(node(2)).roster().nodes()).isEqualTo(Clusters.range(2, 3));
+    }
+
+    /** Node 2 was fenced by node 1, and restarts with the file from before node 1 was added. */
+    @Test
+    void shouldKeepWaitingForAllWithAFileOfThisNodeAlone() {
+        final IdealCluster cluster = withoutNodeOne("two wait");
+        cluster.add(Capability.REPLACED_NODES);
+        cluster.edit(file(2, "2", "plain"));
+        cluster.start(node(2));
+
+        assertThat(cluster.verdict(node(2)).isQuorate()).isFalse();
+    }
+
+    @Test
+    void shouldNotGiveUpFurtherNodesWhenOneRestartsInASplit() {
+        final TreeMap<NodeId, VoteQuorumSettings> files = new TreeMap<>();
+        Clusters.range(1, 5).forEach(node -> files.put(node, file(node.value(), "12345", "device lms")));
+        final IdealCluster cluster = new IdealCluster(files);
+        cluster.add(Capability.CLUSTER_IDENTITY);
+        cluster.add(Capability.REPLACED_NODES);
+        cluster.start(Clusters.range(1, 5));
+        cluster.crash(node(5));
+        cluster.request(node(1), QuorumMessage.Parameter.EXPECTED_VOTES, null, 4);
+        assertThat(cluster.verdict(node(1)).isQuorate()).isTrue();
+
+        cluster.partition(List.of(Clusters.range(1, 2), Clusters.range(3, 4)));
+        for (final NodeId restarted : NodeSet.of(node(2), node(4))) {
+            cluster.crash(restarted);
+            cluster.start(restarted);
+        }
+        Clusters.range(1, 4)
+                .forEach(node -> assertThat(cluster.verdict(node).isQuorate()).isFalse());
+
+        cluster.partition(List.of(Clusters.range(1, 4)));
+        assertThat(cluster.verdict(node(1)).isQuorate()).isTrue();
     }
 
     @Test
