@@ -190,8 +190,7 @@ public final class AeronLinks implements Links {
         try (DatagramChannel socket = DatagramChannel.open()) {
             final InetAddress own = ownAddressOf(host);
             final HostInterface carrier;
-            try (InterfaceWatch watch =
-                    new InterfaceWatch(own, host.replaceFirst("[^%]*%?", ""), HostInterface::having)) {
+            try (InterfaceWatch watch = new InterfaceWatch(own, PeerAddresses.zoneOf(host), HostInterface::having)) {
                 carrier = watch.current().orElseThrow(() -> new BindException(NO_INTERFACE + Shown.address(own)));
             }
             final InetSocketAddress wanted = new InetSocketAddress(carrier.scope(own), port);

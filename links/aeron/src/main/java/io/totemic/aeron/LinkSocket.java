@@ -124,7 +124,8 @@ final class LinkSocket implements AutoCloseable {
             return true;
         } catch (final BindException refused) {
             CloseHelper.quietCloseAll(opened, joined);
-            if (isHere(address.getAddress())) {
+            // Not isHere: this runs on the loop each second, and listing the interfaces can take long.
+            if (canBind(address.getAddress())) {
                 throw new PortTakenException(Shown.address(address.getAddress()), address.getPort(), refused);
             }
             return false;
@@ -162,10 +163,14 @@ final class LinkSocket implements AutoCloseable {
 
     /** Whether an interface of this host has the address, and some port can be bound there. */
     static boolean isHere(final InetAddress address) {
+        return canBind(address) && !HostInterface.having(address).isEmpty();
+    }
+
+    private static boolean canBind(final InetAddress address) {
         try (DatagramChannel any = DatagramChannel.open(
                 address instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET)) {
             any.bind(new InetSocketAddress(address, 0));
-            return !HostInterface.having(address).isEmpty();
+            return true;
         } catch (final IOException | UnsupportedOperationException refused) {
             return false;
         }

@@ -254,7 +254,12 @@ final class PeerAddresses implements AutoCloseable {
 
     /** What follows the {@code %} in this node's address, as in {@code fe80::1%eth1}; empty if there is none. */
     String ownZone() {
-        return entries[self].host.replaceFirst("[^%]*%?", "");
+        return zoneOf(entries[self].host);
+    }
+
+    /** The same for any address, which may stand in brackets. */
+    static String zoneOf(final String host) {
+        return host.replaceFirst("[^%]*%?", "").replace("]", "");
     }
 
     /** This interface has this node's address now. If that is link-local, the peers are reached through it too. */
@@ -370,7 +375,9 @@ final class PeerAddresses implements AutoCloseable {
         try {
             // The interface in a peer's address is that of the peer, and may have another name here.
             final List<InetAddress> candidates = names.lookUp(
-                    isLinkLocal() && !entry.node.equals(node(self)) ? entry.host.replaceFirst("%.*", "") : entry.host);
+                    isLinkLocal() && !entry.node.equals(node(self))
+                            ? entry.host.replaceFirst("%[^]]*", "")
+                            : entry.host);
             final InetSocketAddress found = new InetSocketAddress(
                     entry.node.equals(node(self)) ? ownAmong(candidates) : choose(candidates), port);
             final InetSocketAddress before = entry.known;

@@ -178,6 +178,14 @@ final class PeerAddressesTest {
     }
 
     @Test
+    void shouldAcceptLinkLocalAddressesInBrackets() {
+        try (PeerAddresses addresses = addresses("[fe80::1%1]", "[fe80::2%1]")) {
+            assertThat(addresses.ownZone()).isEqualTo("1");
+            assertThat(addresses.of(1)).isNotNull();
+        }
+    }
+
+    @Test
     void shouldReachLinkLocalPeersThroughTheInterfaceThatThisNodeHasNow() {
         try (PeerAddresses addresses = addresses("fe80::1%1", "fe80::2%named-otherwise-there")) {
             final InetSocketAddress before = addresses.of(1);
