@@ -318,13 +318,17 @@ public final class NodeBuilder {
     }
 
     private int ownId() {
-        final List<Integer> named = HostName.ofThisHost().among(peers.keySet(), id -> peers.get(id));
-        if (self == null && named.size() == 1) {
-            return named.get(0);
-        }
+
         final List<Integer> own = peers.keySet().stream()
                 .filter(id -> self == null ? isOfThisHost(peers.get(id)) : self.equals(peers.get(id)))
                 .toList();
+        final HostName host = HostName.ofThisHost();
+        final List<Integer> named = host.among(peers.keySet(), id -> peers.get(id));
+        if (self == null
+                && named.size() == 1
+                && (own.size() != 1 || host.outranks(peers.get(named.get(0)), peers.get(own.get(0))))) {
+            return named.get(0);
+        }
         if (own.size() != 1) {
             throw new IllegalStateException(
                     own.size() + " of the peers " + peers.values() + " are " + (self == null ? "on this host" : self)

@@ -15,8 +15,10 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * The name of a host, which decides before any address which node runs there: an address may be mistyped, and DNS may
- * still have it under the name of the pod that had it before. Source: corosync.conf(5), nodelist.node.name.
+ * The name of a host, which helps to decide which node runs there: an address may be mistyped, and DNS may still have
+ * it under the name of the pod that had it before.
+ *
+ * <p> Source: corosync.conf(5), nodelist.node.name.
  *
  * @param text as {@code hostname} prints it; empty if it is not known
  */
@@ -50,6 +52,18 @@ public record HostName(String text) {
                 : nodes.stream()
                         .filter(node -> isShortFor(text, nameOf.apply(node)) || isShortFor(nameOf.apply(node), text))
                         .toList();
+    }
+
+    /**
+     * Whether this host is the node of its name even though it has none of that node's addresses, but one of another
+     * node. Only DNS that lags behind explains that, as when the pod {@code totemic-1} is listed as
+     * {@code totemic-1.totemic} and has got the former address of {@code totemic-0.totemic}.
+     *
+     * @param named the address of the node that has this name
+     * @param found the address of the other node
+     */
+    public boolean outranks(final String named, final String found) {
+        return isShortFor(text, named) && !found.matches("[0-9.]*|.*:.*");
     }
 
     private static boolean isShortFor(final String shorter, final String longer) {

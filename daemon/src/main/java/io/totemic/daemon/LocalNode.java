@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Determines which node of the nodelist runs on this host: the one that was named, else the one with the name of this
- * host, else the only one with an address of this host.
+ * host, unless the addresses of this host all belong to one other node.
  *
  * <p>Source: corosync.conf(5), nodelist.
  */
@@ -105,15 +105,23 @@ final class LocalNode {
 
     private List<NodeConfig> here() {
         final List<NodeConfig> named = host.among(config.nodeList().nodes(), LocalNode::nameOf);
-        if (named.size() == 1) {
-            return named;
-        }
-        // The host db may be db.north or db.south. If it has the address of neither yet, the node waits.
+
         final List<NodeConfig> addressed = config.nodeList().nodes().stream()
                 .filter(node -> !addressesHere(node).isEmpty())
                 .toList();
         final List<NodeConfig> both = addressed.stream().filter(named::contains).toList();
-        return both.isEmpty() ? addressed : both;
+        if (!both.isEmpty()) {
+            return both;
+        }
+        // The host db may be db.north or db.south. If it has the address of neither yet, the node waits.
+        return named.size() == 1 && (addressed.size() != 1 || outranks(named.get(0), addressed.get(0)))
+                ? named
+                : addressed;
+    }
+
+    /** A name can mislead too: the host db.dr is not the node db, and namespaces share the name of their host. */
+    private boolean outranks(final NodeConfig named, final NodeConfig addressed) {
+        return addressesHere(addressed).stream().allMatch(found -> host.outranks(named.address(), found));
     }
 
     private static String nameOf(final NodeConfig node) {

@@ -111,6 +111,15 @@ final class LocalNodeTest {
                         + " which is listed for node 2");
     }
 
+    @ParameterizedTest
+    @CsvSource({"db.dr.example.com, db, db-dr", "n1, n1, n2", "n1, n1.example.com, n2"})
+    void shouldKeepToTheOnlyNodeWhoseAddressesTheHostHas(final String host, final String first, final String second)
+            throws StartFailure {
+        assertThat(LocalNode.of(swapped(first, second), new HostName(host), "10.77.0.2"::equals)
+                        .found())
+                .isEqualTo(NodeId.of(2));
+    }
+
     @Test
     void shouldFindAPodWhoseAddressIsStillListedForAnother() throws StartFailure {
         final ClusterConfig pods = ClusterConfig.fromText("""
