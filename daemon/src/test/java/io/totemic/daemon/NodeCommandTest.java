@@ -117,7 +117,7 @@ final class NodeCommandTest {
                                 + " Pacemaker is started by itself\n" + config
                                 + ": can be started as node 2 of 2\n",
                         ""));
-        assertThat(check(config).err()).contains("select one with --node-id: 1, 2");
+        assertThat(check(config).err()).contains("select one with --node-id: 1 (127.0.0.1), 2 (127.0.0.2)");
         Files.writeString(config, GOOD.replace("version: 2", "version: 1"));
         assertThat(check(config))
                 .isEqualTo(new Checked(8, "", config + ":2: totem.version is 1, must be a whole number, 2..2\n"));
@@ -147,7 +147,7 @@ final class NodeCommandTest {
                 .singleElement()
                 .asString()
                 .contains("--node-id")
-                .contains("1, 2");
+                .contains("1 (127.0.0.1), 2 (127.0.0.2)");
         assertThat(outcome.exitStatus()).isEqualTo(8);
         assertNothingStarted();
     }
