@@ -100,7 +100,6 @@ final class WatchdogActor extends AbstractBehavior<WatchdogActor.Command> {
     }
 
     private Behavior<Command> onAsk() {
-        NodeLoggers.markThreadAsUrgent();
         arm();
         if (!timers.isTimerActive(new Overdue())) {
             timers.startSingleTimer(

@@ -15,7 +15,9 @@ import java.util.concurrent.TimeoutException;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The watchdog service of a daemon. It costs nothing until a configuration asks for it. Safe from any thread. */
 public final class WatchdogService {
@@ -49,13 +51,18 @@ public final class WatchdogService {
             actor.tell(new WatchdogActor.Configure(next));
         } else if (system != null && !isStopped && next.isOn()) {
             actor = system.systemActorOf(
-                    WatchdogActor.create(
-                            new LinuxHost(node, ServedKeys.get(system)),
-                            next,
-                            () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime())),
+                    onUrgentThread(new LinuxHost(node, ServedKeys.get(system)), next),
                     "totemic-watchdog",
                     DispatcherSelector.fromConfig(DISPATCHER));
         }
+    }
+
+    /** A line for the log must not make the thread wait for a disk. */
+    private static Behavior<WatchdogActor.Command> onUrgentThread(final LinuxHost host, final ResourcesConfig config) {
+        return Behaviors.setup(context -> {
+            NodeLoggers.markThreadAsUrgent();
+            return WatchdogActor.create(host, config, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        });
     }
 
     /** Disarms the device, and waits for that. Must come before an orderly stop, which ends the ring loop. */
