@@ -116,21 +116,24 @@ final class DoctorCommandTest {
         assertThat(said.toString()).containsPattern("OBSTACLE +state .*roster_1");
     }
 
-    /** Node 1 has stored a cluster with node 2, and its file leaves that node out. */
+    /** Node 1 has stored a cluster with node 2, and its file leaves that node out. Only the tie-breaker may go on. */
     @ParameterizedTest
     @CsvSource({
-        "true, 0, ok +state .*stored roster has nodes 1 2",
-        "false, 1, OBSTACLE +state .*will not count by it.*corosync-quorumtool -e 1"
+        "false, LOWEST, 0, ok +state .*stored roster has nodes 1 2",
+        "false, HIGHEST, 1, OBSTACLE +state .*will not count by it.*corosync-quorumtool -e 1",
+        "true, NONE, 1, OBSTACLE +state .*will not count by it.*corosync-quorumtool -e 1"
     })
-    void shouldSayBeforeTheStartWhetherTheFileWillCount(final boolean isTwoNode, final int status, final String finding)
-            throws IOException {
+    void shouldSayBeforeTheStartWhetherTheFileWillCount(
+            final boolean isTwoNode, final String decider, final int status, final String finding) throws IOException {
         final Path file = config("secauth: off\ncluster_name: shop", LoneNode.freeUdpPort());
         Files.writeString(file, Files.readString(file) + "quorum {\nprovider: corosync_votequorum\n}\n");
         final Path state = Files.createDirectories(root.resolve("state"));
+        final TieBreaker tieBreaker = Map.of("LOWEST", TieBreaker.LOWEST, "HIGHEST", TieBreaker.HIGHEST)
+                .getOrDefault(decider, TieBreaker.NONE);
         final Roster roster = new Roster(
                 new TreeMap<>(Map.of(NodeId.of(1), 1, NodeId.of(2), 1)),
                 2,
-                new TallyModes(isTwoNode, true, false, isTwoNode ? TieBreaker.NONE : TieBreaker.HIGHEST, false, false));
+                new TallyModes(isTwoNode, true, false, tieBreaker, false, false));
         new RosterFile(StateFiles.in(state), NodeId.of(1))
                 .write(
                         new RosterRecord(1, roster, Optional.empty(), new Identity(new ClusterId(7), 4, true, false)),
