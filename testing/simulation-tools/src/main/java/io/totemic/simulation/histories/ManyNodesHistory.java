@@ -9,6 +9,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ import java.util.TreeMap;
 /**
  * Checks that a failure costs a large cluster with {@code silence: 900} no more than a small one. The other timers are
  * the defaults, which exceed a minute on 64 nodes, so any step that waits for one of them shows. A host is cut off and
- * returns, then a quarter of the hosts, and then every node is restarted in turn.
+ * returns, then a quarter of the hosts, and then every node is restarted in turn. A frame takes a millisecond. The
+ * restarts would take most of the processor time, so nine seeds of ten make them on a network that is ten times as fast.
  */
 final class ManyNodesHistory implements History {
     private static final Map<String, String> KEYS =
@@ -32,6 +34,12 @@ final class ManyNodesHistory implements History {
 
     /** An idle node asks each other one ten times a second, and answers as often; the token needs a few more. */
     private static final int IDLE_FRAMES_PER_PEER_AND_SECOND = 25;
+
+    /** A slow change of the ring makes the nodes examine each other, and their beacons go on for a while. */
+    private static final Duration BEACONS_END = Duration.ofSeconds(2);
+
+    /** One switch: a frame takes a tenth of a millisecond. */
+    private static final LinkConditions FAST = LinkConditions.CALM.delaying(50_000L, 50_000L);
 
     private static final Duration STEP_MAX = Duration.ofSeconds(10);
 
@@ -55,13 +63,16 @@ final class ManyNodesHistory implements History {
     public List<String> run() {
         final ClusterConfig config = new ClusterSettings(all.size(), new TreeMap<>(KEYS), false).cluster();
         all.forEach(node -> cluster.host(node.value()).edit(config));
-        cluster.start().awaitOneRing(STEP_MAX).runFor(Duration.ofSeconds(1));
+        cluster.start().awaitOneRing(STEP_MAX).runFor(BEACONS_END);
         measureIdleTraffic();
         watch.watch(all);
         watch.runFor(Duration.ofMillis(100 + random.nextInt(100)));
 
         cutHostGapsNs.add(cut("a cut host", 1).delivery().toNanos());
         cut("a cut rack", Math.max(1, all.size() / 4));
+        if (cluster.seed() % 10 != 0) {
+            cluster.degrade(all, all, FAST);
+        }
         restartAll();
 
         watch.exclusion().ifPresent(exclusion -> mistakes.add("Healthy: " + exclusion));
@@ -72,8 +83,8 @@ final class ManyNodesHistory implements History {
 
     private void measureIdleTraffic() {
         final long before = cluster.carriedFrames();
-        cluster.runFor(Duration.ofSeconds(1));
-        final long framesPerNode = (cluster.carriedFrames() - before) / all.size();
+        cluster.runFor(Duration.ofMillis(200));
+        final long framesPerNode = 5 * (cluster.carriedFrames() - before) / all.size();
         counts.put("frames that an idle node sent in a second", framesPerNode);
         if (framesPerNode > (long) IDLE_FRAMES_PER_PEER_AND_SECOND * all.size()) {
             mistakes.add("Traffic: an idle node sends " + framesPerNode + " frames in a second");
