@@ -28,6 +28,7 @@ public final class TokenHolder {
     /** The holder's state on one ring. */
     static final class Ring {
         final RingId ringId;
+        final int size;
         final NodeId successor;
         final boolean isRepresentative;
         final FlowControl flowControl;
@@ -67,6 +68,7 @@ public final class TokenHolder {
                 final TotemSettings settings,
                 final long nowNs) {
             ringId = plan.ringId();
+            size = plan.members().size();
             successor = plan.members().successorOf(settings.self());
             isRepresentative = plan.ringId().representative().equals(settings.self());
             flowControl = new FlowControl(

@@ -46,8 +46,8 @@ final class TokenVisit {
         final boolean isAlone = ring.isLastSender && isUndisturbed();
         final boolean isHinted = token.aru() == token.seq() && ring.hintWatch.onAllReceived(nowNs);
         final int backlog = backlogFrames();
-        final List<RegularMessage> originated = originate(
-                ring.flowControl.allowed(token, backlog) - arrival.retransmitted(), backlog, arrival.retransmitted());
+        final List<RegularMessage> originated =
+                originate(allowedFrames(backlog) - arrival.retransmitted(), backlog, arrival.retransmitted());
         final OrfToken.Draft draft = token.edit().tokenSeq(token.tokenSeq() + 1);
         ring.flowControl.account(
                 draft,
@@ -64,6 +64,13 @@ final class TokenVisit {
             keptNs = keptForNextNs(isAlone, originated);
         }
         send(draft, originated, keptNs);
+    }
+
+    /** A ring with more members than its window has frames would otherwise need several rotations to synchronise. */
+    private int allowedFrames(final int backlog) {
+        final int allowed = ring.flowControl.allowed(token, backlog);
+        final boolean isSynchronising = ring.isInstalled() && !ring.isSynchronised;
+        return isSynchronising && ring.size > settings.flow().windowSizeMessages() ? Math.max(1, allowed) : allowed;
     }
 
     /** The token was kept at the end of this visit, and now there is something to send. */
