@@ -4,11 +4,11 @@
  */
 package io.totemic.protocol;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * An immutable set of nodes in ascending order, which is the order of the ring.
@@ -23,8 +23,15 @@ public final class NodeSet implements Iterable<NodeId> {
 
     private final NodeId[] ascending;
 
+    /** The values of the same nodes. Large clusters compare sets for each frame, which is faster on plain numbers. */
+    private final int[] values;
+
     private NodeSet(final NodeId[] ascending) {
         this.ascending = ascending;
+        values = new int[ascending.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = ascending[i].value();
+        }
     }
 
     /** A set of these nodes; duplicates are ignored. */
@@ -35,6 +42,9 @@ public final class NodeSet implements Iterable<NodeId> {
     /** A set of these nodes; duplicates are ignored. */
     public static NodeSet copyOf(final Collection<NodeId> nodes) {
         final NodeId[] sorted = nodes.toArray(new NodeId[0]);
+        if (isAscending(sorted)) {
+            return ofFirst(sorted, sorted.length);
+        }
         Arrays.sort(sorted);
         int distinct = 0;
         for (final NodeId node : sorted) {
@@ -43,6 +53,15 @@ public final class NodeSet implements Iterable<NodeId> {
             }
         }
         return ofFirst(sorted, distinct);
+    }
+
+    private static boolean isAscending(final NodeId[] nodes) {
+        for (int i = 1; i < nodes.length; i++) {
+            if (nodes[i - 1].compareTo(nodes[i]) >= 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Takes over an array whose first {@code count} nodes are distinct and ascending. */
@@ -75,11 +94,16 @@ public final class NodeSet implements Iterable<NodeId> {
      * the set.
      */
     public int indexOf(final int nodeId) {
+        // Most clusters number their nodes without gaps.
+        final int guess = values.length == 0 ? -1 : nodeId - values[0];
+        if (guess >= 0 && guess < values.length && values[guess] == nodeId) {
+            return guess;
+        }
         int low = 0;
-        int high = ascending.length - 1;
+        int high = values.length - 1;
         while (low <= high) {
             final int middle = (low + high) >>> 1;
-            final int order = Integer.compareUnsigned(ascending[middle].value(), nodeId);
+            final int order = Integer.compareUnsigned(values[middle], nodeId);
             if (order == 0) {
                 return middle;
             }
@@ -96,11 +120,11 @@ public final class NodeSet implements Iterable<NodeId> {
 
     /** Whether every node of this set is in {@code other}. */
     public boolean isSubsetOf(final NodeSet other) {
-        if (size() > other.size()) {
-            return false;
+        if (size() >= other.size()) {
+            return equals(other);
         }
         int at = 0;
-        for (final NodeId node : ascending) {
+        for (final int node : values) {
             at = other.skipBelow(node, at);
             if (!other.has(node, at)) {
                 return false;
@@ -110,16 +134,16 @@ public final class NodeSet implements Iterable<NodeId> {
     }
 
     /** The first index from {@code from} on whose node is not below this one. Walks two sets side by side. */
-    private int skipBelow(final NodeId node, final int from) {
+    private int skipBelow(final int node, final int from) {
         int at = from;
-        while (at < ascending.length && ascending[at].compareTo(node) < 0) {
+        while (at < values.length && Integer.compareUnsigned(values[at], node) < 0) {
             at++;
         }
         return at;
     }
 
-    private boolean has(final NodeId node, final int at) {
-        return at < ascending.length && ascending[at].value() == node.value();
+    private boolean has(final int node, final int at) {
+        return at < values.length && values[at] == node;
     }
 
     /** This set and {@code node}. */
@@ -132,9 +156,18 @@ public final class NodeSet implements Iterable<NodeId> {
         if (other.isSubsetOf(this)) {
             return this;
         }
-        final List<NodeId> union = new ArrayList<>(Arrays.asList(ascending));
-        union.addAll(Arrays.asList(other.ascending));
-        return copyOf(union);
+        final NodeId[] union = new NodeId[size() + other.size()];
+        int count = 0;
+        int at = 0;
+        for (int i = 0; i < values.length; i++) {
+            for (final int end = other.skipBelow(values[i], at); at < end; at++) {
+                union[count++] = other.ascending[at];
+            }
+            at += other.has(values[i], at) ? 1 : 0;
+            union[count++] = ascending[i];
+        }
+        System.arraycopy(other.ascending, at, union, count, other.size() - at);
+        return ofFirst(union, count + other.size() - at);
     }
 
     /** This set without {@code node}. */
@@ -144,22 +177,37 @@ public final class NodeSet implements Iterable<NodeId> {
 
     /** The difference. */
     public NodeSet minus(final NodeSet other) {
-        return other.isEmpty() ? this : select(other, false);
+        if (other.isEmpty()) {
+            return this;
+        }
+        return equals(other) ? EMPTY : select(other, false);
     }
 
     /** The intersection. */
     public NodeSet and(final NodeSet other) {
-        return select(other, true);
+        return equals(other) ? this : select(other, true);
+    }
+
+    /** The nodes that meet a condition. */
+    public NodeSet filter(final Predicate<NodeId> condition) {
+        final NodeId[] kept = new NodeId[ascending.length];
+        int count = 0;
+        for (final NodeId node : ascending) {
+            if (condition.test(node)) {
+                kept[count++] = node;
+            }
+        }
+        return count == ascending.length ? this : ofFirst(kept, count);
     }
 
     private NodeSet select(final NodeSet other, final boolean contained) {
         final NodeId[] kept = new NodeId[ascending.length];
         int count = 0;
         int at = 0;
-        for (final NodeId node : ascending) {
-            at = other.skipBelow(node, at);
-            if (other.has(node, at) == contained) {
-                kept[count++] = node;
+        for (int i = 0; i < values.length; i++) {
+            at = other.skipBelow(values[i], at);
+            if (other.has(values[i], at) == contained) {
+                kept[count++] = ascending[i];
             }
         }
         return count == ascending.length ? this : ofFirst(kept, count);
@@ -203,7 +251,7 @@ public final class NodeSet implements Iterable<NodeId> {
 
     @Override
     public boolean equals(final Object other) {
-        return other instanceof NodeSet that && Arrays.equals(ascending, that.ascending);
+        return other instanceof NodeSet that && (that == this || Arrays.equals(values, that.values));
     }
 
     @Override

@@ -5,7 +5,6 @@
 package io.totemic.membership.core;
 
 import io.totemic.membership.health.core.RingOutline;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
@@ -242,10 +241,7 @@ public final class MembershipFsm {
     public boolean canBeLeftOut() {
         final NodeSet others = formation.sets().candidates().minus(formation.self());
         return (formation.installedMembers().isEmpty() || formation.judgesByProgress())
-                && formation
-                        .understanding
-                        .thatMayHave(Capability.BEACONS, others)
-                        .equals(others);
+                && others.and(formation.understanding.withoutBeacons()).isEmpty();
     }
 
     /** Whether the protocol has started, and this node has not left. */
@@ -264,7 +260,7 @@ public final class MembershipFsm {
                 formation.installedMembers(),
                 formation.sets().candidates(),
                 formation.state() instanceof Gather gather ? gather.unreadyStrangers() : NodeSet.EMPTY,
-                formation.understanding.thatMayHave(Capability.BEACONS, configured.minus(formation.self())),
+                configured.minus(formation.self()).minus(formation.understanding.withoutBeacons()),
                 configured.size(),
                 rule,
                 formation.judgesByProgress(),

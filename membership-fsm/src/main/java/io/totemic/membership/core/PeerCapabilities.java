@@ -11,7 +11,6 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.message.Join;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -23,6 +22,7 @@ final class PeerCapabilities {
 
     private final TreeMap<NodeId, Capabilities> saidBy = new TreeMap<>();
     private SharedCapabilities shared;
+    private NodeSet withoutBeacons = NodeSet.EMPTY;
 
     PeerCapabilities(final Capabilities own) {
         shared = new SharedCapabilities(own);
@@ -30,6 +30,9 @@ final class PeerCapabilities {
 
     void heard(final Join join) {
         saidBy.put(join.sender(), join.capabilities());
+        withoutBeacons = join.capabilities().has(Capability.BEACONS)
+                ? withoutBeacons.minus(join.sender())
+                : withoutBeacons.plus(join.sender());
     }
 
     /** A ring was installed. */
@@ -49,15 +52,9 @@ final class PeerCapabilities {
         }
     }
 
-    /** Those of {@code nodes} that are not known to lack the capability. */
-    NodeSet thatMayHave(final Capability capability, final NodeSet nodes) {
-        NodeSet found = nodes;
-        for (final Map.Entry<NodeId, Capabilities> each : saidBy.entrySet()) {
-            if (!each.getValue().has(capability)) {
-                found = found.minus(each.getKey());
-            }
-        }
-        return found;
+    /** The nodes that are known not to understand beacons. */
+    NodeSet withoutBeacons() {
+        return withoutBeacons;
     }
 
     SharedCapabilities shared() {

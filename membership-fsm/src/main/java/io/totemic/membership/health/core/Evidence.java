@@ -7,6 +7,7 @@ package io.totemic.membership.health.core;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Symptom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -33,14 +34,9 @@ record Evidence(
 
     /** The nodes that a majority of the nodelist finds sick. */
     SortedMap<NodeId, Symptom> ofMajority() {
-        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
-        for (final SortedMap<NodeId, Symptom> report : reports.values()) {
-            report.forEach((node, symptom) -> {
-                if (ring.isMajority(accusersOf(node))) {
-                    found.putIfAbsent(node, own().getOrDefault(node, symptom));
-                }
-            });
-        }
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>(own());
+        reports.values().forEach(report -> report.forEach(found::putIfAbsent));
+        found.keySet().removeIf(node -> !ring.isMajority(accusersOf(node)));
         return found;
     }
 
@@ -173,12 +169,9 @@ record Evidence(
      * Whether a node is outside the ring although nobody finds fault with it. A sick member may be what keeps it out.
      */
     boolean isHealthyNodeOutside() {
+        final NodeSet judges = ring.members().minus(NodeSet.copyOf(ofMajority().keySet()));
         return witnesses().minus(ring.members()).asList().stream()
-                .anyMatch(node -> accusersOf(node)
-                                .and(ring.members())
-                                .minus(NodeSet.copyOf(ofMajority().keySet()))
-                                .isEmpty()
-                        && !confessions.containsKey(node));
+                .anyMatch(node -> accusersOf(node).and(judges).isEmpty() && !confessions.containsKey(node));
     }
 
     SortedMap<NodeId, Symptom> own() {
@@ -194,8 +187,12 @@ record Evidence(
     }
 
     private NodeSet accusersOf(final NodeId node) {
-        return NodeSet.copyOf(reports.keySet().stream()
-                .filter(witness -> reports.get(witness).containsKey(node))
-                .toList());
+        final List<NodeId> accusers = new ArrayList<>();
+        reports.forEach((witness, report) -> {
+            if (report.containsKey(node)) {
+                accusers.add(witness);
+            }
+        });
+        return NodeSet.copyOf(accusers);
     }
 }

@@ -184,6 +184,10 @@ final class PeerHealth {
     }
 
     private long latest(final ToLongFunction<Path> time) {
-        return paths.values().stream().mapToLong(time).max().orElseThrow();
+        long latestNs = NEVER_NS;
+        for (final Path path : paths.values()) {
+            latestNs = Math.max(latestNs, time.applyAsLong(path));
+        }
+        return latestNs;
     }
 }

@@ -20,12 +20,21 @@ final class Echoes {
 
     private final TreeMap<NodeId, Long> untilNs = new TreeMap<>();
 
+    /** The result of the last count, and how many more promises must outlast it before it can grow. */
+    private long countedNs = LeaseTerm.PAST_NS;
+
+    private int missing;
+
     /** Counts an echo from the time of its question: the answer may have waited through a pause. */
     void onEcho(final NodeId sender, final Pulse.Echo echo, final PrimaryRing ring, final long nowNs) {
         final boolean hasStayed =
                 !RingId.isYounger(echo.sinceRingSeq(), ring.ringId().seq());
         if (hasStayed && echo.termNs() > 0 && echo.stampNs() <= nowNs) {
-            untilNs.merge(sender, echo.stampNs() + LeaseTerm.reliablePartNs(echo.termNs()), Math::max);
+            final long promisedNs = echo.stampNs() + LeaseTerm.reliablePartNs(echo.termNs());
+            untilNs.merge(sender, promisedNs, Math::max);
+            if (promisedNs > countedNs) {
+                missing--;
+            }
         }
     }
 
@@ -46,24 +55,24 @@ final class Echoes {
     long leaseUntilNs(final NodeId self, final PrimaryRing ring) {
         final List<Map.Entry<NodeId, Long>> longestFirst = new ArrayList<>(untilNs.entrySet());
         longestFirst.sort(Map.Entry.<NodeId, Long>comparingByValue().reversed());
-        NodeSet bound = NodeSet.of(self);
+        final int fewest = ring.fewestToBind();
+        final List<NodeId> bound = new ArrayList<>(List.of(self));
+        countedNs = LeaseTerm.PAST_NS;
         for (final Map.Entry<NodeId, Long> promise : longestFirst) {
-            bound = bound.plus(promise.getKey());
-            if (ring.needsOneOf(bound)) {
-                return promise.getValue();
+            bound.add(promise.getKey());
+            if (bound.size() >= fewest && ring.needsOneOf(NodeSet.copyOf(bound))) {
+                countedNs = promise.getValue();
+                break;
             }
         }
-        return LeaseTerm.PAST_NS;
+        missing = fewest
+                - 1
+                - (int) untilNs.values().stream().filter(ns -> ns > countedNs).count();
+        return countedNs;
     }
 
-    /** Whether {@link #leaseUntilNs} may be later than {@code ns}. Much cheaper to find out than that time. */
-    boolean outlast(final long ns, final NodeId self, final PrimaryRing ring) {
-        final List<NodeId> bound = new ArrayList<>();
-        untilNs.forEach((node, promisedNs) -> {
-            if (promisedNs > ns) {
-                bound.add(node);
-            }
-        });
-        return ring.needsOneOf(NodeSet.copyOf(bound).plus(self));
+    /** Of all the echoes to one question, only the one that completes a majority is worth a new count. */
+    boolean mayProlongLease() {
+        return missing <= 0;
     }
 }

@@ -99,6 +99,10 @@ public final class Lease {
 
     private Phase phase = Phase.ABANDONED;
     private RegularConfiguration installed;
+
+    /** Whether the installed ring has a majority by the rule of the primary ring before it. */
+    private boolean hasInstalledMajority;
+
     private Optional<byte[]> votes = Optional.empty();
     private long contributedSilenceNs;
     private RingId synchronised;
@@ -190,6 +194,7 @@ public final class Lease {
         }
         tokens.onInstalled();
         installed = ring;
+        hasInstalledMajority = primary != null && primary.rule().isMajority(ring.members());
         phase = Phase.INSTALLED;
         votes = Optional.empty();
         silenceNs = hasPromises() ? silenceNs : 0;
@@ -319,8 +324,7 @@ public final class Lease {
     void onEcho(final Pulse pulse, final Pulse.Echo echo, final long nowNs) {
         if (hasPromisedLease() && isOfMember(pulse)) {
             echoes.onEcho(pulse.sender(), echo, primary, nowNs);
-            // Of all the echoes to one question, only the one that completes a majority prolongs the lease.
-            if (echoes.outlast(echoesUntilNs, settings.self(), primary)) {
+            if (echoes.mayProlongLease()) {
                 recount();
             }
         }
@@ -422,7 +426,7 @@ public final class Lease {
 
     /** Whether the installed ring has a majority, but its quorum decision has not been made yet. */
     boolean isAboutToBePrimary() {
-        return !hasRingEnded() && !restsOnInstalledRing() && primary.rule().isMajority(installed.members());
+        return !hasRingEnded() && !restsOnInstalledRing() && hasInstalledMajority;
     }
 
     private boolean isHoldingBack() {

@@ -7,6 +7,7 @@ package io.totemic.quorum.lease.core;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
+import java.util.IntSummaryStatistics;
 
 /**
  * The last primary ring of this node, on which its lease rests.
@@ -21,6 +22,16 @@ public record PrimaryRing(
     /** Whether the next primary ring needs one of these nodes. */
     boolean needsOneOf(final NodeSet nodes) {
         return members.isSubsetOf(nodes) || (isMajorityEnough && rule.isMajority(nodes));
+    }
+
+    /** {@link #needsOneOf} holds for no smaller number of nodes. */
+    int fewestToBind() {
+        final IntSummaryStatistics votes =
+                rule.votes().values().stream().mapToInt(Integer::intValue).summaryStatistics();
+        if (!isMajorityEnough) {
+            return members.size();
+        }
+        return votes.getSum() == 0 ? 0 : (int) Math.min(members.size(), votes.getSum() / 2 / votes.getMax());
     }
 
     PrimaryRing needingAll() {

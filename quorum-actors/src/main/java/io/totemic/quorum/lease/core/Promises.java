@@ -42,6 +42,9 @@ final class Promises {
     private final Deque<Long> endedLives = new ArrayDeque<>();
     private NodeSet peers = NodeSet.EMPTY;
 
+    /** The promises to nodes that are not among the peers. */
+    private List<Promise> absent = List.of();
+
     /** Whether holders on the other members may go on until their notice after the last token is over. */
     private boolean mayTokensCount;
 
@@ -76,7 +79,15 @@ final class Promises {
             promise.life = life;
             promise.hasEnded = endedLives.contains(life);
         }
+        findAbsent();
         return restarted;
+    }
+
+    private void findAbsent() {
+        absent = promises.entrySet().stream()
+                .filter(each -> !peers.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** When this node may contribute to the installed ring. */
@@ -90,9 +101,7 @@ final class Promises {
     }
 
     private Stream<Promise> ofAbsent() {
-        return promises.entrySet().stream()
-                .filter(each -> !peers.contains(each.getKey()) && !each.getValue().hasEnded)
-                .map(Map.Entry::getValue);
+        return absent.stream().filter(promise -> !promise.hasEnded);
     }
 
     /** This node has contributed to a ring, and has said whether its tokens are promises. */
@@ -101,6 +110,7 @@ final class Promises {
         mayTokensCount = true;
         areTokensPromises = promisesByTokens;
         promises.entrySet().removeIf(each -> !peers.contains(each.getKey()) && each.getValue().stoppedNs < nowNs);
+        findAbsent();
         promises.forEach((node, promise) -> promise.sinceRingSeq =
                 peers.contains(node) ? OptionalLong.of(promise.sinceRingSeq.orElse(ringSeq)) : OptionalLong.empty());
     }

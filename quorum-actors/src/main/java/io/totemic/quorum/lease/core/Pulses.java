@@ -102,7 +102,7 @@ public final class Pulses {
         } else {
             detector.abstain(verdicts);
         }
-        return isAsking ? Math.min(askNs, detector.nextSilenceNs(nowNs)) : neededNs;
+        return isAsking ? detector.nextSilenceNs(nowNs, askNs) : neededNs;
     }
 
     private void noteChanges(final long nowNs) {

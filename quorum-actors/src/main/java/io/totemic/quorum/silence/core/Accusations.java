@@ -15,17 +15,67 @@ import java.util.SortedMap;
 import java.util.function.Function;
 
 /**
- * What the members of a ring suspect at one moment, and what follows from it.
- *
- * @param own the suspects of this node
- * @param reports those of other members that are in touch with this node
- * @param unsteady the nodes of which this node has missed some answers within the last term
+ * What the members of a ring suspect at one moment, and what follows from it. Each pulse asks for the same conclusions
+ * again, so they are kept.
  */
-record Accusations(
-        NodeId self, NodeSet members, Pulse.Suspects own, SortedMap<NodeId, Pulse.Suspects> reports, NodeSet unsteady) {
+final class Accusations {
+    private record Verdict(PrimaryRule rule, boolean mayBan, Optional<SilenceEffect.Exclude> exclusion) {}
+
+    private final NodeId self;
+    private final NodeSet members;
+    private final Pulse.Suspects own;
+    private final SortedMap<NodeId, Pulse.Suspects> reports;
+    private final NodeSet reporters;
+    private final NodeSet unsteady;
+    private final Pulse.Suspects byAnybody;
+
+    /** The pairs of members that find each other late. */
+    private final List<NodeSet> lateLinks;
+
+    private Verdict last;
+
+    /**
+     * What the node {@code self} knows.
+     *
+     * @param own the suspects of this node
+     * @param reports those of other members that are in touch with this node
+     * @param unsteady the nodes of which this node has missed some answers within the last term
+     */
+    Accusations(
+            final NodeId self,
+            final NodeSet members,
+            final Pulse.Suspects own,
+            final SortedMap<NodeId, Pulse.Suspects> reports,
+            final NodeSet unsteady) {
+        this.self = self;
+        this.members = members;
+        this.own = own;
+        this.reports = reports;
+        this.unsteady = unsteady;
+        reporters = NodeSet.copyOf(reports.keySet());
+        byAnybody = new Pulse.Suspects(
+                union(Pulse.Suspects::late), union(Pulse.Suspects::silent), union(Pulse.Suspects::stalling));
+        lateLinks = brokenLinks(Pulse.Suspects::late);
+    }
+
+    Pulse.Suspects own() {
+        return own;
+    }
+
+    /** The suspects of this node and of the others, taken together. */
+    Pulse.Suspects byAnybody() {
+        return byAnybody;
+    }
 
     /** Whom to exclude now. Those that remain are a majority. */
     Optional<SilenceEffect.Exclude> verdict(final PrimaryRule rule, final boolean mayBan) {
+        if (last == null || !last.rule.equals(rule) || last.mayBan != mayBan) {
+            last = new Verdict(rule, mayBan, decide(rule, mayBan));
+        }
+        return last.exclusion;
+    }
+
+    private Optional<SilenceEffect.Exclude> decide(final PrimaryRule rule, final boolean mayBan) {
         final NodeSet silent = byMajority(Pulse.Suspects::silent, rule);
         if (!silent.isEmpty()) {
             return Optional.of(new SilenceEffect.Exclude(silent, SilenceEffect.Cause.SILENT));
@@ -46,11 +96,11 @@ record Accusations(
     NodeSet aboutToBeExcluded(final boolean isWatching) {
         final NodeSet end = isWatching ? endOfAllBrokenLinks() : NodeSet.EMPTY;
         return end.isEmpty()
-                ? brokenLinks(Pulse.Suspects::late).stream().reduce(own.late(), NodeSet::plus)
+                ? lateLinks.stream().reduce(own.late(), NodeSet::plus)
                 : own.late().plus(end);
     }
 
-    NodeSet byAnybody(final Function<Pulse.Suspects, NodeSet> list) {
+    private NodeSet union(final Function<Pulse.Suspects, NodeSet> list) {
         return reports.values().stream().map(list).reduce(list.apply(own), NodeSet::plus);
     }
 
@@ -65,34 +115,26 @@ record Accusations(
 
     private NodeSet byMajority(final Function<Pulse.Suspects, NodeSet> list, final PrimaryRule rule) {
         final NodeSet accused = list.apply(own).and(members);
-        if (accused.isEmpty()
-                || !rule.isMajority(NodeSet.copyOf(reports.keySet()).plus(self))) {
+        if (accused.isEmpty() || !rule.isMajority(reporters.plus(self))) {
             return NodeSet.EMPTY;
         }
-        NodeSet found = NodeSet.EMPTY;
-        for (final NodeId node : accused) {
-            final List<NodeId> accusers = reports.keySet().stream()
-                    .filter(member -> list.apply(reports.get(member)).contains(node))
-                    .toList();
-            if (rule.isMajority(NodeSet.copyOf(accusers).plus(self))) {
-                found = found.plus(node);
-            }
-        }
-        return found;
+        final List<NodeSet> lists = reports.values().stream().map(list).toList();
+        return accused.filter(node -> rule.isMajority(reporters
+                .filter(member -> lists.get(reporters.indexOf(member)).contains(node))
+                .plus(self)));
     }
 
     /** The one node without which no link is broken, or none. All members choose the higher of two. */
     private NodeSet endOfAllBrokenLinks() {
-        final NodeSet ends =
-                brokenLinks(Pulse.Suspects::late).stream().reduce(NodeSet::and).orElse(NodeSet.EMPTY);
+        final NodeSet ends = lateLinks.stream().reduce(NodeSet::and).orElse(NodeSet.EMPTY);
         return ends.isEmpty() ? ends : NodeSet.of(ends.get(ends.size() - 1));
     }
 
     /** Pairs of members that miss each other. A link that works one way brings neither of them an answer. */
     private List<NodeSet> brokenLinks(final Function<Pulse.Suspects, NodeSet> list) {
         final List<NodeSet> links = new ArrayList<>();
-        final NodeSet reporters = NodeSet.copyOf(reports.keySet());
-        if (byAnybody(list).and(reporters).isEmpty()) {
+
+        if (list.apply(byAnybody).and(reporters).isEmpty()) {
             return links;
         }
         reports.forEach((one, suspects) -> {

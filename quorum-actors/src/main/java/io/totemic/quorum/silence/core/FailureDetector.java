@@ -140,8 +140,8 @@ public final class FailureDetector {
         return suspicions.known();
     }
 
-    /** When the next node becomes silent unless it answers. */
-    public long nextSilenceNs(final long nowNs) {
-        return suspicions.nextSilenceNs(nowNs);
+    /** When the next node becomes silent unless it answers; {@code latestNs} if none does so earlier. */
+    public long nextSilenceNs(final long nowNs, final long latestNs) {
+        return suspicions.nextSilenceNs(nowNs, latestNs);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.silence.core;
 
+import io.totemic.protocol.Deadlines;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -36,6 +37,11 @@ final class Stalls {
     boolean isStalling(final long nowNs) {
         expire(nowNs);
         return isBanned || missedNs >= LIMIT_NS;
+    }
+
+    /** When the oldest gap stops counting; {@code Deadlines.NONE} if there is none. */
+    long nextExpiryNs() {
+        return gaps.isEmpty() ? Deadlines.NONE : gaps.getFirst().endNs + WINDOW_NS;
     }
 
     private void expire(final long nowNs) {

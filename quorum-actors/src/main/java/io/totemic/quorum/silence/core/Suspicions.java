@@ -52,8 +52,16 @@ final class Suspicions {
     private long termNs;
     private long readmittingUntilNs = LeaseTerm.PAST_NS;
 
-    /** Before this time nobody suspects anybody, so a pulse need not cause a look at all peers. */
-    private long calmUntilNs = LeaseTerm.PAST_NS;
+    private NodeSet known = NodeSet.EMPTY;
+
+    /**
+     * The result of the last look at all peers. Most pulses change nothing, and a look for each of them would make the
+     * work of a node grow with the square of the number of nodes.
+     */
+    private Accusations current;
+
+    private long currentUntilNs = LeaseTerm.PAST_NS;
+    private long noSilenceBeforeNs = LeaseTerm.PAST_NS;
 
     Suspicions(final NodeId self) {
         this.self = self;
@@ -62,14 +70,13 @@ final class Suspicions {
     void configure(final long newTermNs) {
         if (newTermNs != termNs) {
             termNs = newTermNs;
-            calmUntilNs = LeaseTerm.PAST_NS;
+            lookAgain();
         }
     }
 
     /** A ring whose members all understand pulses is installed. */
     void onInstalled(final RegularConfiguration ring, final ToLongFunction<NodeId> lifeOf, final long nowNs) {
         members = ring.members();
-        calmUntilNs = LeaseTerm.PAST_NS;
         forgetRestarted(lifeOf);
         for (final NodeId node : members.minus(self)) {
             final boolean isNew = ring.joined().contains(node) || !peers.containsKey(node);
@@ -79,24 +86,39 @@ final class Suspicions {
                 peer.stalls.pardon();
             }
         }
+        onPeersChanged();
     }
 
     /** The next process of a node may be of a build without pulses. */
     void forgetRestarted(final ToLongFunction<NodeId> lifeOf) {
-        peers.entrySet().removeIf(each -> each.getValue().life != lifeOf.applyAsLong(each.getKey()));
+        if (peers.entrySet().removeIf(each -> each.getValue().life != lifeOf.applyAsLong(each.getKey()))) {
+            onPeersChanged();
+        }
     }
 
     void onEnded(final long life) {
         peers.values().removeIf(peer -> peer.life == life);
+        onPeersChanged();
+    }
+
+    private void onPeersChanged() {
+        known = NodeSet.copyOf(peers.keySet());
+        lookAgain();
+    }
+
+    private void lookAgain() {
+        currentUntilNs = LeaseTerm.PAST_NS;
+        noSilenceBeforeNs = LeaseTerm.PAST_NS;
     }
 
     NodeSet known() {
-        return NodeSet.copyOf(peers.keySet());
+        return known;
     }
 
     /** This node begins to ask, so no answer is missing yet. */
     void begin(final long nowNs) {
         peers.values().forEach(peer -> trust(peer, nowNs));
+        lookAgain();
     }
 
     private static void trust(final Peer peer, final long nowNs) {
@@ -111,6 +133,7 @@ final class Suspicions {
             peer.answeredNs = Math.min(nowNs, peer.answeredNs + lateNs);
             peer.heardNs = nowNs;
         }
+        lookAgain();
     }
 
     void onPulse(final Pulse pulse, final boolean isAnswer, final boolean isWatching, final long nowNs) {
@@ -123,112 +146,135 @@ final class Suspicions {
         final long gapMaxNs = members.contains(pulse.sender()) ? 2 * ninthNs : 5 * ninthNs / 2;
         if (isWatching && nowNs - peer.heardNs > gapMaxNs) {
             peer.stalls.onGap(nowNs - peer.heardNs, nowNs);
-            calmUntilNs = LeaseTerm.PAST_NS;
+            lookAgain();
         }
         peer.heardNs = nowNs;
         if (isAnswer) {
             if (isMissingAnswers(peer, nowNs)) {
                 peer.unsteadyNs = nowNs;
+                lookAgain();
             }
             peer.answeredNs = nowNs;
         }
         if (peer.report == null || pulse.stampNs() >= peer.report.stampNs()) {
+            if (!pulse.suspects().equals(suspectsOf(peer)) || isLate(peer.reportedNs, nowNs)) {
+                lookAgain();
+            }
             peer.report = pulse;
             peer.reportedNs = nowNs;
-            if (isAccusing(peer)) {
-                calmUntilNs = LeaseTerm.PAST_NS;
-            }
         }
     }
 
     /** Whom this node suspects. */
     Pulse.Suspects suspects(final long nowNs) {
-        if (isCalm(nowNs)) {
-            return Pulse.Suspects.NONE;
+        return accusations(nowNs).own();
+    }
+
+    /** What this node suspects, and the other members that are in touch with it, if they suspect anybody. */
+    Accusations accusations(final long nowNs) {
+        if (nowNs >= currentUntilNs) {
+            current = look(nowNs);
+            currentUntilNs = Deadlines.NONE;
+            peers.values().forEach(peer -> currentUntilNs = Math.min(currentUntilNs, nextChangeNs(peer, nowNs)));
         }
-        return new Pulse.Suspects(
+        return current;
+    }
+
+    private Accusations look(final long nowNs) {
+        final Pulse.Suspects own = new Pulse.Suspects(
                 where(peer -> isLate(peer.answeredNs, nowNs)),
                 where(peer -> nowNs - peer.answeredNs >= termNs),
                 where(peer -> peer.stalls.isStalling(nowNs)));
-    }
-
-    /** What the other members that are in touch with this node suspect, if they suspect anybody. */
-    Accusations accusations(final long nowNs) {
         final TreeMap<NodeId, Pulse.Suspects> reports = new TreeMap<>();
-        if (isCalm(nowNs)) {
-            return new Accusations(self, members, Pulse.Suspects.NONE, reports, NodeSet.EMPTY);
-        }
         peers.forEach((node, peer) -> {
-            if (isAccusing(peer)
+            if (!suspectsOf(peer).isEmpty()
                     && members.contains(node)
                     && !isLate(Math.min(peer.answeredNs, peer.reportedNs), nowNs)) {
                 reports.put(node, peer.report.suspects());
             }
         });
         final NodeSet unsteady = where(peer -> isMissingAnswers(peer, nowNs) || peer.unsteadyNs > nowNs - termNs);
-        return new Accusations(self, members, suspects(nowNs), reports, unsteady);
+        return new Accusations(self, members, own, reports, unsteady);
     }
 
-    /** When the next node becomes silent unless it answers. */
-    long nextSilenceNs(final long nowNs) {
+    /** When the passing of time alone may change what {@link #look} finds of this peer. */
+    private long nextChangeNs(final Peer peer, final long nowNs) {
+        final long[] changesNs = {
+            peer.answeredNs + missingAfterNs() + 1,
+            peer.answeredNs + lateAfterNs(),
+            peer.answeredNs + termNs,
+            peer.reportedNs + lateAfterNs(),
+            peer.unsteadyNs + termNs,
+            peer.stalls.nextExpiryNs()
+        };
         long nextNs = Deadlines.NONE;
-        for (final Peer peer : peers.values()) {
-            if (peer.answeredNs + termNs > nowNs) {
-                nextNs = Math.min(nextNs, peer.answeredNs + termNs);
-            }
+        for (final long changeNs : changesNs) {
+            nextNs = changeNs > nowNs ? Math.min(nextNs, changeNs) : nextNs;
         }
         return nextNs;
+    }
+
+    /** When the next node becomes silent unless it answers; {@code latestNs} if none does so earlier. */
+    long nextSilenceNs(final long nowNs, final long latestNs) {
+        if (latestNs > noSilenceBeforeNs) {
+            noSilenceBeforeNs = Deadlines.NONE;
+            for (final Peer peer : peers.values()) {
+                if (peer.answeredNs + termNs > nowNs) {
+                    noSilenceBeforeNs = Math.min(noSilenceBeforeNs, peer.answeredNs + termNs);
+                }
+            }
+        }
+        return Math.min(latestNs, noSilenceBeforeNs);
     }
 
     /** The nodes outside the ring that would stop it again. */
     NodeSet keptOut(final Accusations now, final long nowNs, final Effects<SilenceEffect> out) {
         final NodeSet absent = known().minus(members);
         if (nowNs < readmittingUntilNs) {
-            return absent.and(now.byAnybody(Pulse.Suspects::late));
+            return absent.and(now.byAnybody().late());
         }
         for (final NodeId node : absent) {
-            final long holdNs = peers.get(node).stalls.onAbsent(nowNs);
+            final Stalls stalls = peers.get(node).stalls;
+            final long holdNs = stalls.onAbsent(nowNs);
+            if (stalls.isStalling(nowNs) != now.own().stalling().contains(node)) {
+                lookAgain();
+            }
             if (holdNs > 0) {
                 out.add(new SilenceEffect.Banned(node, holdNs));
             }
         }
-        return absent.and(now.byAnybody(Pulse.Suspects::late).plus(now.byAnybody(Pulse.Suspects::stalling)));
+        return absent.and(now.byAnybody().late().plus(now.byAnybody().stalling()));
     }
 
     /** Absent nodes are needed, even if they stall. */
     void readmit(final long nowNs) {
         readmittingUntilNs = nowNs + Stalls.WINDOW_NS;
         peers.values().forEach(peer -> peer.stalls.pardon());
+        lookAgain();
     }
 
     boolean isReadmitting(final long nowNs) {
         return nowNs < readmittingUntilNs;
     }
 
-    private boolean isCalm(final long nowNs) {
-        if (nowNs >= calmUntilNs) {
-            long untilNs = Deadlines.NONE;
-            for (final Peer peer : peers.values()) {
-                if (isAccusing(peer) || peer.stalls.isStalling(nowNs) || peer.unsteadyNs > nowNs - termNs) {
-                    return false;
-                }
-                untilNs = Math.min(untilNs, peer.answeredNs + 2 * termNs / PULSES_IN_TERM);
-            }
-            calmUntilNs = untilNs;
-        }
-        return nowNs < calmUntilNs;
-    }
-
-    private static boolean isAccusing(final Peer peer) {
-        return peer.report != null && !peer.report.suspects().isEmpty();
+    private static Pulse.Suspects suspectsOf(final Peer peer) {
+        return peer.report == null ? Pulse.Suspects.NONE : peer.report.suspects();
     }
 
     private boolean isMissingAnswers(final Peer peer, final long nowNs) {
-        return nowNs - peer.answeredNs > 2 * termNs / PULSES_IN_TERM;
+        return nowNs - peer.answeredNs > missingAfterNs();
+    }
+
+    private long missingAfterNs() {
+        return 2 * termNs / PULSES_IN_TERM;
     }
 
     private boolean isLate(final long sinceNs, final long nowNs) {
-        return nowNs - sinceNs >= termNs / PULSES_IN_TERM * LATE_PULSES;
+        return nowNs - sinceNs >= lateAfterNs();
+    }
+
+    private long lateAfterNs() {
+        return termNs / PULSES_IN_TERM * LATE_PULSES;
     }
 
     private NodeSet where(final Predicate<Peer> condition) {
