@@ -10,6 +10,7 @@ import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.QuorumExplanation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,6 +29,21 @@ final class Consensus {
     /** Creates the consensus of the members with these vote counts, at least one. */
     Consensus(final SortedMap<NodeId, VoteTally> tallies) {
         this.tallies.putAll(tallies);
+    }
+
+    /** Counts what the members have reported about themselves; those that were outdated have counted again. */
+    void synchronise(final SortedMap<NodeId, List<QuorumMessage>> contributions, final Set<NodeId> outdated) {
+        final TreeMap<NodeId, List<NodeInfo>> reports = new TreeMap<>();
+        contributions.forEach((member, messages) -> reports.put(
+                member,
+                messages.stream()
+                        .filter(NodeInfo.class::isInstance)
+                        .map(NodeInfo.class::cast)
+                        .map(info -> info.node() != null && outdated.contains(member)
+                                ? tallies.get(member).nodeInfo().withDevice(info.flags())
+                                : info)
+                        .toList()));
+        synchronise(reports);
     }
 
     /** Applies the state that each member has reported, in the order of their ids. Then all members decide. */

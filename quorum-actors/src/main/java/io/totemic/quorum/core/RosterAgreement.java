@@ -7,7 +7,6 @@ package io.totemic.quorum.core;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
-import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -65,7 +64,7 @@ final class RosterAgreement {
 
     private final TreeMap<NodeId, Roster> wantedBy = new TreeMap<>();
     private Pledges pledges = Pledges.NONE;
-    private final Set<NodeId> identified = new HashSet<>();
+    private IdentityRound identities = new IdentityRound(0, List.of());
     private Pledge change;
     private Consensus current;
     private Consensus next;
@@ -124,10 +123,11 @@ final class RosterAgreement {
             final SortedMap<NodeId, List<QuorumMessage>> contributions,
             final Effects<QuorumEffect> out) {
         ringSeq = newRingSeq;
-        identified.clear();
+
         members = contributions.entrySet().stream()
                 .flatMap(said -> Claimant.of(said.getKey(), said.getValue()).stream())
                 .toList();
+        identities = new IdentityRound(ringSeq, members);
         wantedBy.clear();
         members.forEach(member -> wantedBy.put(member.node(), member.file()));
         // Builds without this agreement contribute nothing to it.
@@ -137,7 +137,7 @@ final class RosterAgreement {
             choice = ClusterChoice.of(
                     members,
                     capabilities.has(Capability.OWN_HISTORY)
-                            ? Optional.of(new Identity(drawnCluster(), ringSeq, false, false))
+                            ? Optional.of(new Identity(identities.drawnCluster(), ringSeq, false, false))
                             : Optional.empty());
         } else {
             choice = isPossible
@@ -148,7 +148,7 @@ final class RosterAgreement {
         isUniform = members.stream().allMatch(member -> latest.agreed().equals(countedBy(member)));
         final Set<NodeId> outdated = isPossible ? recountOutdated(tallies) : Set.of();
         current = new Consensus(tallies);
-        current.synchronise(reports(tallies, contributions, outdated));
+        current.synchronise(contributions, outdated);
         vetoes = hasClaims ? new Vetoes(members, wantedBy, choice, current) : null;
         change = isPossible ? latest.pledge().orElse(null) : null;
         next = change == null ? null : current.following(change.roster());
@@ -199,33 +199,13 @@ final class RosterAgreement {
         isGuest = false;
     }
 
-    /** What the members reported about themselves; those that were outdated have counted again. */
-    private static SortedMap<NodeId, List<NodeInfo>> reports(
-            final SortedMap<NodeId, VoteTally> tallies,
-            final SortedMap<NodeId, List<QuorumMessage>> contributions,
-            final Set<NodeId> outdated) {
-        final TreeMap<NodeId, List<NodeInfo>> reports = new TreeMap<>();
-        contributions.forEach((member, messages) -> reports.put(
-                member,
-                messages.stream()
-                        .filter(NodeInfo.class::isInstance)
-                        .map(NodeInfo.class::cast)
-                        .map(info -> info.node() != null && outdated.contains(member)
-                                ? tallies.get(member).nodeInfo().withDevice(info.flags())
-                                : info)
-                        .toList()));
-        return reports;
-    }
-
     /** A message of a member, at its place in the order. */
     void onMessage(final NodeId sender, final QuorumMessage message, final Effects<QuorumEffect> out) {
         if (message instanceof QuorumMessage.RosterWanted wish) {
             wantedBy.put(sender, wish.roster());
             recountFiles();
         } else if (message instanceof QuorumMessage.IdentityStored stored) {
-            if (stored.ringSeq() == ringSeq) {
-                identified.add(sender);
-            }
+            identities.onStored(sender, stored);
         } else if (message instanceof QuorumMessage.RosterPledged promise) {
             pledges.onPledged(sender, promise);
         } else if (message instanceof QuorumMessage.PledgesOverdue overdue) {
@@ -346,7 +326,7 @@ final class RosterAgreement {
         }
         if (latest.number() == 0 && change == null && isUniform) {
             // Nothing changes for anybody, but from now on this is known to be the roster of the cluster.
-            latest = vetoes == null ? latest.followedBy(latest.agreed()) : firstRecord();
+            latest = vetoes == null ? latest.followedBy(latest.agreed()) : identities.firstRecord(latest, ring());
             keep(latest, out);
         }
         if (owesQuorumToDevice()) {
@@ -398,14 +378,6 @@ final class RosterAgreement {
                 && 2L * (count.totalVotes() - count.deviceVotes()) <= count.expectedVotes();
     }
 
-    /** Its number is above those of the rosters that members have lost, so that no old copy passes for a later one. */
-    private RosterRecord firstRecord() {
-        final long lost = members.stream()
-                .mapToLong(member -> member.claim().lostNumber())
-                .reduce(0, Math::max);
-        return new RosterRecord(lost + 1, latest.agreed(), Optional.empty(), nextIdentity(latest.identity()));
-    }
-
     private Consensus countBy(final Roster roster) {
         return Optional.ofNullable(vetoes)
                 .flatMap(known -> known.countBy(roster))
@@ -448,39 +420,12 @@ final class RosterAgreement {
         wasConfirmed |= isConfirmed;
         if (vetoes != null) {
             vetoes.onQuorate();
-            final Identity identity = nextIdentity(latest.identity());
+            final Identity identity = identities.nextIdentity(latest, ring());
             if (!identity.equals(latest.identity())) {
                 latest = latest.of(identity);
                 keep(record.of(identity), out);
             }
         }
-    }
-
-    /** An identity stays open while a node that may bring the cluster's data has not been seen, and nobody has any. */
-    private Identity nextIdentity(final Identity known) {
-        if (!known.cluster().isKnown()) {
-            // Those that have lost their rosters may still know whose their data is.
-            final ClusterId cluster = members.stream()
-                    .filter(Claimant::isNew)
-                    .map(member -> member.record().cluster())
-                    .filter(ClusterId::isKnown)
-                    .findFirst()
-                    .orElseGet(this::drawnCluster);
-            return new Identity(cluster, ringSeq, false, false);
-        }
-        final boolean isDue = latest.agreed().nodes().isSubsetOf(ring())
-                || (latest.agreed().hasMostOfItsNodes(ring())
-                        && members.stream().anyMatch(member -> member.claim().hasData()));
-        if (known.isSettled() || !isDue) {
-            return known;
-        }
-        return identified.containsAll(wantedBy.keySet())
-                ? known.settled()
-                : new Identity(known.cluster(), ringSeq, false, false);
-    }
-
-    private ClusterId drawnCluster() {
-        return new ClusterId((members.get(0).claim().randomBits() + 2 * ringSeq) | 1);
     }
 
     private NodeSet ring() {

@@ -10,7 +10,6 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumExplanation.Rule;
 import io.totemic.protocol.QuorumStatus.NodeState;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,6 +27,7 @@ public final class VoteTally {
 
     private final NodeId self;
     private final TreeMap<NodeId, NodeEntry> nodes = new TreeMap<>();
+    private final CountedMembers counted = new CountedMembers(nodes);
     private TallyModes modes;
     private NodeSet members = NodeSet.EMPTY;
     private NodeSet previousMembers = NodeSet.EMPTY;
@@ -138,7 +138,7 @@ public final class VoteTally {
         }
         if (modes.isLastManStanding()
                 && ((newMembers.size() >= quorum && hasSomebodyLeft)
-                        || (newMembers.size() <= quorum && modes.tieBreaker().isOn() && isMember(lowest)))) {
+                        || (newMembers.size() <= quorum && modes.tieBreaker().isOn() && counted.contains(lowest)))) {
             isWindowOpen = true;
             window++;
         }
@@ -231,7 +231,7 @@ public final class VoteTally {
      * without it. That lasts until a node with a vote joins, or the roster or the expected votes change.
      */
     void giveUpAbsentNodes() {
-        limitDeviceTo(Math.max(1, votesOfMembers()));
+        limitDeviceTo(Math.max(1, counted.votes()));
     }
 
     /** Expects this many votes of nodes, which an operator has said are all that is left. */
@@ -259,7 +259,8 @@ public final class VoteTally {
     void follow(final Roster roster) {
         modes = roster.modes();
         isDeviceLimited = false;
-        nodes.keySet().removeIf(node -> !node.equals(self) && !roster.votes().containsKey(node) && !isMember(node));
+        nodes.keySet()
+                .removeIf(node -> !node.equals(self) && !roster.votes().containsKey(node) && !counted.contains(node));
         nodes.replaceAll(
                 (node, entry) -> entry.withVotes(roster.votesOf(node)).withExpectedVotes(roster.expectedVotes()));
         expectedVotesBarrier = roster.expectedVotes();
@@ -433,9 +434,8 @@ public final class VoteTally {
 
     /** False once a node that was given up is back, or a member has imposed the expected votes of the whole cluster. */
     private boolean areMembersAllThatIsLeft() {
-        return votesOfMembers() <= expectedVotesBarrier
-                && nodes.values().stream()
-                        .noneMatch(entry -> entry.isMember() && entry.expectedVotes() >= 2L * expectedVotesBarrier);
+        return counted.votes() <= expectedVotesBarrier
+                && !counted.any(entry -> entry.expectedVotes() >= 2L * expectedVotesBarrier);
     }
 
     private void decide(final int total) {
@@ -462,81 +462,25 @@ public final class VoteTally {
 
     private Rule ruleOf(final int total) {
         if (quorum <= total) {
-            lowest = lowestMember();
-            highest = highestMember();
+            lowest = counted.lowest();
+            highest = counted.highest();
             return modes.isTwoNode() && total < majorityOf(own().expectedVotes()) ? Rule.TWO_NODE : Rule.MAJORITY;
         }
         Rule refusal = Rule.BELOW_QUORUM;
         if (modes.tieBreaker().isOn() && total == own().expectedVotes() / 2) {
             if (previousMembers.size() - members.size() >= quorum) {
                 refusal = Rule.TOO_MANY_LEFT_AT_ONCE;
-            } else if (isTieBreakerHere()) {
+            } else if (tie().isWon(counted)) {
                 return Rule.TIE_BREAKER_HERE;
             } else {
                 refusal = Rule.TIE_BREAKER_ELSEWHERE;
             }
         }
-        return isMasterHere() ? Rule.MASTER_WINS : refusal;
+        return own().has(NodeFlags.DEVICE_MASTER_WINS) && counted.haveMaster() ? Rule.MASTER_WINS : refusal;
     }
 
-    private boolean isTieBreakerHere() {
-        return switch (modes.tieBreaker().kind()) {
-            case NONE -> false;
-            case LOWEST -> isMember(lowest);
-            case HIGHEST -> isMember(highest);
-            case LIST -> {
-                for (final NodeId node : modes.tieBreaker().nodes()) {
-                    if (members.contains(node)) {
-                        yield true;
-                    }
-                    if (previousMembers.contains(node)) {
-                        yield false;
-                    }
-                }
-                yield false;
-            }
-        };
-    }
-
-    private NodeId tieBreakerNode() {
-        return switch (modes.tieBreaker().kind()) {
-            case NONE -> null;
-            case LOWEST -> lowest;
-            case HIGHEST -> highest;
-            case LIST ->
-                modes.tieBreaker().nodes().stream()
-                        .filter(node -> members.contains(node) || previousMembers.contains(node))
-                        .findFirst()
-                        .orElse(null);
-        };
-    }
-
-    private boolean isMasterHere() {
-        return own().has(NodeFlags.DEVICE_MASTER_WINS)
-                && nodes.values().stream()
-                        .anyMatch(entry -> entry.isMember()
-                                && entry.has(NodeFlags.DEVICE_MASTER_WINS)
-                                && entry.has(NodeFlags.DEVICE_CAST_VOTE));
-    }
-
-    private boolean isMember(final NodeId node) {
-        return node != null && nodes.containsKey(node) && nodes.get(node).isMember();
-    }
-
-    private NodeId lowestMember() {
-        return nodes.entrySet().stream()
-                .filter(node -> node.getValue().isMember())
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(null);
-    }
-
-    private NodeId highestMember() {
-        return nodes.descendingMap().entrySet().stream()
-                .filter(node -> node.getValue().isMember())
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(null);
+    private Tie tie() {
+        return new Tie(modes.tieBreaker(), lowest, highest, members, previousMembers);
     }
 
     private NodeEntry own() {
@@ -553,12 +497,7 @@ public final class VoteTally {
 
     /** Explains the last decision. */
     QuorumExplanation explanation() {
-        final TreeMap<NodeId, Integer> votes = new TreeMap<>();
-        nodes.forEach((node, entry) -> {
-            if (entry.isMember()) {
-                votes.put(node, entry.votes());
-            }
-        });
+
         return new QuorumExplanation(
                 rule,
                 self,
@@ -566,21 +505,13 @@ public final class VoteTally {
                 totalVotes(),
                 quorum,
                 countedDeviceVotes(),
-                votes,
-                rule == Rule.TIE_BREAKER_HERE || rule == Rule.TIE_BREAKER_ELSEWHERE ? tieBreakerNode() : null);
+                counted.votesByNode(),
+                rule == Rule.TIE_BREAKER_HERE || rule == Rule.TIE_BREAKER_ELSEWHERE ? tie().decider() : null);
     }
 
     /** Votes present, including those of the quorum device if it casts them. */
     public int totalVotes() {
-        return countedDeviceVotes() + votesOfMembers();
-    }
-
-    private int votesOfMembers() {
-        int total = 0;
-        for (final NodeEntry entry : nodes.values()) {
-            total += entry.isMember() ? entry.votes() : 0;
-        }
-        return total;
+        return countedDeviceVotes() + counted.votes();
     }
 
     private int allowedDeviceVotes() {
