@@ -22,6 +22,7 @@ import io.totemic.protocol.message.TokenHoldCancel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A token holder with its time, and its effects as text. */
 final class HolderDriver {
@@ -35,6 +36,18 @@ final class HolderDriver {
     private int tokenSeq;
     private OrfToken sent;
     private List<RegularMessage> multicast = List.of();
+
+    /** A member of a ring of this size that is installed, but not yet synchronised. */
+    static HolderDriver synchronising(final int self, final int size) {
+        final HolderDriver driver =
+                new HolderDriver(settings(self), IntStream.rangeClosed(1, size).toArray());
+        driver.holder.onRecover(driver.plan, List.of(), driver.nowNs);
+        for (int visit = 0; visit < 4; visit++) {
+            driver.visit(driver.token(0));
+        }
+        driver.install();
+        return driver;
+    }
 
     private HolderDriver(final TotemSettings settings, final int... members) {
         holder = new TokenHolder(settings);

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.protocol.Deadlines;
+import io.totemic.protocol.Effects;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
@@ -86,6 +87,20 @@ class TokenVisitTest {
         two.visit(two.token(10));
 
         assertThat(two.multicast()).extracting(RegularMessage::isSafe).containsExactly(true, true, false);
+    }
+
+    @Test
+    void shouldContributeDespiteAFullWindowOnlyIfTheRingHasMoreMembersThanTheWindowHasFrames() {
+        assertThat(framesSentIntoAFullWindow(Totems.WINDOW + 1)).isOne();
+        assertThat(framesSentIntoAFullWindow(Totems.WINDOW)).isZero();
+    }
+
+    private static int framesSentIntoAFullWindow(final int members) {
+        final HolderDriver two = HolderDriver.synchronising(2, members);
+        final OutgoingMessage contribution = new OutgoingMessage(ServiceId.SYNC, new byte[3 * FULL_BODY]);
+        two.holder.onSubmit(List.of(contribution), two.nowNs, new Effects<>());
+        two.visit(two.token(Totems.WINDOW).fccMessages(Totems.WINDOW));
+        return two.multicast().size();
     }
 
     @Test
