@@ -68,6 +68,11 @@ final class FlowControl {
         return allowed(token, backlog, Math.max(0, maxMessages - lastSent));
     }
 
+    /** Whether the count can take another frame beyond the window, and still not be mistaken for throttling. */
+    boolean canCountOneMore(final OrfToken token) {
+        return token.fccMessages() + 1 < reservationOf(windowSizeMessages);
+    }
+
     /** Frames sent in the last visit, including retransmissions. */
     int sentInVisit() {
         return lastSent;

@@ -69,8 +69,11 @@ final class TokenVisit {
     /** A ring with more members than its window has frames would otherwise need several rotations to synchronise. */
     private int allowedFrames(final int backlog) {
         final int allowed = ring.flowControl.allowed(token, backlog);
-        final boolean isSynchronising = ring.isInstalled() && !ring.isSynchronised;
-        return isSynchronising && ring.size > settings.flow().windowSizeMessages() ? Math.max(1, allowed) : allowed;
+        final boolean mayExceedWindow = ring.isInstalled()
+                && !ring.isSynchronised
+                && ring.size > settings.flow().windowSizeMessages()
+                && ring.flowControl.canCountOneMore(token);
+        return mayExceedWindow ? Math.max(1, allowed) : allowed;
     }
 
     /** The token was kept at the end of this visit, and now there is something to send. */

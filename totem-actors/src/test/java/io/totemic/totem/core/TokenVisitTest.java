@@ -91,15 +91,21 @@ class TokenVisitTest {
 
     @Test
     void shouldContributeDespiteAFullWindowOnlyIfTheRingHasMoreMembersThanTheWindowHasFrames() {
-        assertThat(framesSentIntoAFullWindow(Totems.WINDOW + 1)).isOne();
-        assertThat(framesSentIntoAFullWindow(Totems.WINDOW)).isZero();
+        assertThat(framesContributed(Totems.WINDOW + 1, Totems.WINDOW)).isOne();
+        assertThat(framesContributed(Totems.WINDOW, Totems.WINDOW)).isZero();
     }
 
-    private static int framesSentIntoAFullWindow(final int members) {
+    @Test
+    void shouldNotContributeSoFarBeyondTheWindowThatTheCountLooksLikeThrottling() {
+        assertThat(framesContributed(Totems.WINDOW + 1, 2 * Totems.WINDOW - 2)).isOne();
+        assertThat(framesContributed(Totems.WINDOW + 1, 2 * Totems.WINDOW - 1)).isZero();
+    }
+
+    private static int framesContributed(final int members, final int framesInRotation) {
         final HolderDriver two = HolderDriver.synchronising(2, members);
         final OutgoingMessage contribution = new OutgoingMessage(ServiceId.SYNC, new byte[3 * FULL_BODY]);
         two.holder.onSubmit(List.of(contribution), two.nowNs, new Effects<>());
-        two.visit(two.token(Totems.WINDOW).fccMessages(Totems.WINDOW));
+        two.visit(two.token(framesInRotation).fccMessages(framesInRotation));
         return two.multicast().size();
     }
 
