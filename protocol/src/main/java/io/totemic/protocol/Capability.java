@@ -106,7 +106,10 @@ public enum Capability {
     REPLACED_NODES(29),
 
     /** Data goes to the multicast group that the configuration names, also if its last octet is even. */
-    CONFIGURED_GROUP(30);
+    CONFIGURED_GROUP(30),
+
+    /** Recovery ends one rotation earlier. */
+    SHORT_RECOVERY(31);
 
     private final int number;
 

@@ -4,25 +4,31 @@
  */
 package io.totemic.totem.core;
 
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.SequenceNumbers;
 
 /**
  * Tells from the token when all members of a ring have received everything that is available of their old rings.
  *
- * <p>Differs from Corosync: each attempt has an instance of its own, so nothing survives a failed attempt.
+ * <p>Differs from Corosync: each attempt has an instance of its own, so nothing survives a failed attempt. And the
+ * aru of the visit that fixes the install seq counts already, which saves a rotation.
  *
- * <p>Source: paper section 5.3.
+ * <p>Source: paper section 5.3; {@code docs/decisions/0108-large-rings-change-faster.md}.
  */
 final class RecoveryProgress {
+
+    /** All members must count alike, or one would send new messages while others still recover. */
+    private final int firstCountingVisit;
 
     private boolean isRetransmitFlagMine;
     private int flagClearVisits;
     private int installSeq;
     private int completeVisits;
 
-    /** For one attempt; {@code isRetransmitFlagMine} if this node has set the flag on the initial token. */
-    RecoveryProgress(final boolean isRetransmitFlagMine) {
-        this.isRetransmitFlagMine = isRetransmitFlagMine;
+    /** For one attempt to install a ring with these capabilities. */
+    RecoveryProgress(final Capabilities ofRing) {
+        firstCountingVisit = ofRing.has(Capability.SHORT_RECOVERY) ? 2 : 3;
     }
 
     /**
@@ -49,7 +55,8 @@ final class RecoveryProgress {
         if (flagClearVisits == 2) {
             installSeq = tokenSeq;
         }
-        final boolean isComplete = flagClearVisits >= 3 && !SequenceNumbers.isAfter(installSeq, tokenAru);
+        final boolean isAllSent = flagClearVisits >= firstCountingVisit;
+        final boolean isComplete = isAllSent && !SequenceNumbers.isAfter(installSeq, tokenAru);
         completeVisits = isComplete ? completeVisits + 1 : 0;
         return completeVisits == 2;
     }

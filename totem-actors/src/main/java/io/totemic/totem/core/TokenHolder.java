@@ -79,7 +79,7 @@ public final class TokenHolder {
             aruWatch = new AruWatch(settings, nowNs);
             retransmission = new TokenRetransmission(settings.timers().retransmitNs());
             recoveryFrames = new ArrayDeque<>(encapsulated);
-            recovery = new RecoveryProgress(false);
+            recovery = new RecoveryProgress(plan.capabilities());
         }
 
         void change(final TotemSettings settings) {
@@ -185,8 +185,7 @@ public final class TokenHolder {
             return;
         }
         Invariants.check(!ring.hasSeenToken, "ring %s has its token already", ringId);
-        final boolean hasFramesToSend = !ring.recoveryFrames.isEmpty();
-        ring.recovery = new RecoveryProgress(hasFramesToSend);
+        final boolean isRetransmitting = ring.recovery.flagAfter(false, !ring.recoveryFrames.isEmpty());
         // aru starts before the first seq and with our address, so that no other node raises it in the first rotation.
         final OrfToken token = OrfToken.draft(settings.self(), ringId)
                 .seq(settings.initialSeq())
@@ -194,7 +193,7 @@ public final class TokenHolder {
                 .aru(
                         settings.initialSeq() + SequenceNumbers.BEFORE_FIRST,
                         settings.self().value())
-                .retransmitting(hasFramesToSend)
+                .retransmitting(isRetransmitting)
                 .build();
         awaitToken(nowNs);
         passToken(token, nowNs, out);

@@ -6,6 +6,7 @@ package io.totemic.totem.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Capabilities;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class RecoveryProgressTest {
     /** A node that has old messages to send raises the flag, and lowers it when they are sent. */
     @Test
     void shouldRaiseTheFlagWhileItHasFramesAndLowerItAfterwards() {
-        final RecoveryProgress progress = new RecoveryProgress(false);
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
 
         assertThat(progress.flagAfter(false, true)).isTrue();
         assertThat(progress.flagAfter(true, true)).isTrue();
@@ -29,7 +30,7 @@ class RecoveryProgressTest {
     /** Only the node that raised the flag lowers it. */
     @Test
     void shouldLeaveTheFlagOfAnotherUp() {
-        final RecoveryProgress progress = new RecoveryProgress(false);
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
 
         assertThat(progress.flagAfter(true, true)).isTrue();
         assertThat(progress.flagAfter(true, false)).isTrue();
@@ -38,14 +39,15 @@ class RecoveryProgressTest {
 
     @Test
     void shouldLowerTheFlagOfTheFirstTokenIfItMadeIt() {
-        assertThat(new RecoveryProgress(true).flagAfter(true, false)).isFalse();
-        assertThat(new RecoveryProgress(false).flagAfter(true, false)).isTrue();
+        assertThat(creatingTheToken(true).flagAfter(true, false)).isFalse();
+        assertThat(new RecoveryProgress(Capabilities.NONE).flagAfter(true, false))
+                .isTrue();
     }
 
     /** Once it has lowered the flag, a raised flag is another node's. */
     @Test
     void shouldLowerTheFlagOnce() {
-        final RecoveryProgress progress = new RecoveryProgress(true);
+        final RecoveryProgress progress = creatingTheToken(true);
 
         assertThat(progress.flagAfter(true, false)).isFalse();
         assertThat(progress.flagAfter(true, false)).isTrue();
@@ -54,7 +56,7 @@ class RecoveryProgressTest {
     /** With nothing to exchange, it takes four visits. */
     @Test
     void shouldCompleteAtTheFourthVisitAtTheEarliest() {
-        final RecoveryProgress progress = new RecoveryProgress(false);
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
 
         assertThat(progress.onVisit(false, 0, 0)).isFalse();
         assertThat(progress.onVisit(false, 0, 0)).isFalse();
@@ -64,8 +66,33 @@ class RecoveryProgressTest {
     }
 
     @Test
+    void shouldCompleteAtTheThirdVisitIfAllMembersCountTheSecond() {
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.OWN);
+
+        assertThat(progress.onVisit(false, 5, 5)).isFalse();
+        assertThat(progress.onVisit(false, 7, 7)).isFalse();
+        assertThat(progress.onVisit(false, 7, 7)).isTrue();
+    }
+
+    @Test
+    void shouldNotCountASecondVisitWhoseAruIsBehind() {
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.OWN);
+        progress.onVisit(false, 5, 5);
+        progress.onVisit(false, 7, 5);
+
+        assertThat(progress.onVisit(false, 7, 7)).isFalse();
+        assertThat(progress.onVisit(false, 7, 7)).isTrue();
+    }
+
+    private static RecoveryProgress creatingTheToken(final boolean hasFramesToSend) {
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
+        progress.flagAfter(false, hasFramesToSend);
+        return progress;
+    }
+
+    @Test
     void shouldStartOverWhenTheFlagIsUpAgain() {
-        final RecoveryProgress progress = new RecoveryProgress(false);
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
         progress.onVisit(false, 0, 0);
         progress.onVisit(false, 0, 0);
         progress.onVisit(false, 0, 0);
@@ -82,7 +109,7 @@ class RecoveryProgressTest {
      */
     @Test
     void shouldWaitUntilTheAruHasReachedTheInstallSeqTwice() {
-        final RecoveryProgress progress = new RecoveryProgress(false);
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
         progress.onVisit(false, 9, 2);
         progress.onVisit(false, 9, 2);
 
@@ -96,7 +123,7 @@ class RecoveryProgressTest {
     /** The seq of the second visit counts, not that of the first. */
     @Test
     void shouldTakeTheInstallSeqFromTheSecondVisit() {
-        final RecoveryProgress progress = new RecoveryProgress(false);
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
         progress.onVisit(false, 5, 5);
         progress.onVisit(false, 7, 5);
 
@@ -139,7 +166,7 @@ class RecoveryProgressTest {
         final RecoveryProgress[] progress = new RecoveryProgress[nodes];
         boolean flag = visitsNeeded[0] > 0;
         for (int node = 0; node < nodes; node++) {
-            progress[node] = new RecoveryProgress(node == 0 && flag);
+            progress[node] = creatingTheToken(node == 0 && flag);
         }
         int early = 0;
         for (int hop = 1; hop <= nodes * nodes * VISITS_MAX; hop++) {
