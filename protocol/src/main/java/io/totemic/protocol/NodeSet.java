@@ -256,7 +256,7 @@ public final class NodeSet implements Iterable<NodeId> {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(ascending);
+        return Arrays.hashCode(values);
     }
 
     /** The ids separated by spaces, as Corosync logs lists of nodes. */

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Checks that a failure costs a large cluster with {@code silence: 900} no more than a small one. The other timers are
  * the defaults, which exceed a minute on 64 nodes, so any step that waits for one of them shows. A host is cut off and
  * returns, then a quarter of the hosts, and then every node is restarted in turn. A frame takes a millisecond. The
- * restarts would take most of the processor time, so nine seeds of ten make them on a network that is ten times as fast.
+ * restarts take most of the processor time, so in nine seeds of ten the network becomes ten times as fast for them.
  */
 final class ManyNodesHistory implements History {
     private static final Map<String, String> KEYS =
