@@ -75,6 +75,11 @@ final class LinkSocket implements AutoCloseable {
         return socket != null;
     }
 
+    /** The socket that sends; for tests. */
+    DatagramChannel channel() {
+        return socket;
+    }
+
     /** Where frames are received; null if the port is not open. */
     InetSocketAddress own() {
         return own;
@@ -239,6 +244,10 @@ final class LinkSocket implements AutoCloseable {
         try {
             return socket.send(datagram, to);
         } catch (final IOException | UnsupportedAddressTypeException noWay) {
+            if (segmentBytes > 0 && cutAt(0)) {
+                // Where the kernel cannot cut, as on IPsec or without checksum offload, it refuses short datagrams too.
+                return send(datagram, to);
+            }
             counters.increment(Counter.UNREACHABLE);
             return NO_WAY;
         }

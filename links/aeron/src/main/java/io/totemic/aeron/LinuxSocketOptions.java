@@ -67,7 +67,8 @@ final class LinuxSocketOptions {
         return set(socket, SOL_SOCKET, SO_RCVBUFFORCE, bytes, false);
     }
 
-    private static boolean set(
+    /** Sets any option by its numbers. */
+    static boolean set(
             final DatagramChannel socket, final int level, final int option, final int value, final boolean isIpv6) {
         if (DESCRIPTOR == null || SET_OPTION == null) {
             return false;

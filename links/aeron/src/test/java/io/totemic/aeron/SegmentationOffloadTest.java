@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.totemic.aeron.LinkCounters.Counter;
+import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,8 @@ final class SegmentationOffloadTest {
     private static final int WINDOW = 2_000_000;
     private static final int FRAMES = 400;
     private static final int OUTSTANDING = 4;
+    private static final int SOL_SOCKET = 1;
+    private static final int SO_NO_CHECK = 11;
 
     @Test
     void shouldCarryManySegmentsInOneCall() {
@@ -49,7 +52,26 @@ final class SegmentationOffloadTest {
         carry(35433, id -> id == 1 ? SegmentationOffload.NONE : SegmentationOffload.ofSystem());
     }
 
-    /** As on devices without checksum offload. */
+    /**
+     * Before Linux 6.11, a device without checksum offload refuses every datagram of a socket that has a segment length,
+     * even a short one. A socket that sends no checksums is treated in the same way by later kernels too.
+     */
+    @Test
+    void shouldGoOnWhereTheKernelRefusesEverythingWhileASegmentLengthIsSet() {
+        requireOffload();
+        final LinkHost host = LinkHost.system().withInterfaceMtuBytes(SEGMENT + 28);
+        try (LinkBench bench =
+                new LinkBench(3, 35435, WINDOW, NETMTU, new DataDestination.MultiDestination(), id -> host)) {
+            bench.await(() -> bench.links.stream().allMatch(link -> link.port().datagramBytes() == SEGMENT));
+            final DatagramChannel sender =
+                    bench.node(1).port().reader().current().socket().channel();
+            assertThat(LinuxSocketOptions.set(sender, SOL_SOCKET, SO_NO_CHECK, 1, false))
+                    .isTrue();
+
+            assertThat(check(bench)).isGreaterThan(2L * FRAMES);
+        }
+    }
+
     @Test
     void shouldGoOnWhereTheKernelRefusesSegments() {
         requireOffload();
