@@ -19,7 +19,7 @@ final class MixedBuilds {
      * Capabilities that no build has: the last of the 32 that fit into the header of a frame, and the first beyond
      * them.
      */
-    private static final int LATER = 31;
+    private static final int LATER = Capabilities.NUMBER_MAX;
 
     private static final int MUCH_LATER = 32;
 

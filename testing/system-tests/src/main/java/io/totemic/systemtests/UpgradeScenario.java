@@ -51,7 +51,7 @@ final class UpgradeScenario extends Scenario {
 
     @Option(
             names = "--pretend",
-            defaultValue = "31",
+            defaultValue = "63",
             description = {
                 "A capability that no build has, announced by the current one; by default ${DEFAULT-VALUE}.",
                 "From 32 on the other build must be one that announces its own."

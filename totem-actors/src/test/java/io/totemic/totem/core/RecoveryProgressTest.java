@@ -84,6 +84,18 @@ class RecoveryProgressTest {
         assertThat(progress.onVisit(false, 7, 7)).isTrue();
     }
 
+    /** The member that has set the flag in between would not yet know that it has everything. */
+    @Test
+    void shouldNotCountAVisitBeforeTheFlagWasUpAgainInAShortRecovery() {
+        final RecoveryProgress progress = new RecoveryProgress(Capabilities.OWN);
+        progress.onVisit(false, 0, 0);
+        progress.onVisit(true, 3, 3);
+
+        assertThat(progress.onVisit(false, 5, 5)).isFalse();
+        assertThat(progress.onVisit(false, 5, 5)).isFalse();
+        assertThat(progress.onVisit(false, 5, 5)).isTrue();
+    }
+
     private static RecoveryProgress creatingTheToken(final boolean hasFramesToSend) {
         final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
         progress.flagAfter(false, hasFramesToSend);
