@@ -53,8 +53,8 @@ final class SegmentationOffloadTest {
     }
 
     /**
-     * Before Linux 6.11, a device without checksum offload refuses every datagram of a socket that has a segment length,
-     * even a short one. A socket that sends no checksums is treated in the same way by later kernels too.
+     * Before Linux 6.11, a device without checksum offload refuses every datagram of a socket that has a segment
+     * length, even a short one. Later kernels still do that to a socket that sends no checksums.
      */
     @Test
     void shouldGoOnWhereTheKernelRefusesEverythingWhileASegmentLengthIsSet() {
