@@ -35,6 +35,13 @@ public final class CompareManyCommand extends Scenario {
     @Option(names = "--idle", defaultValue = "600", description = "Seconds; by default ${DEFAULT-VALUE}.")
     private int idleS;
 
+    @Option(
+            names = "--warm-up",
+            defaultValue = "180",
+            description =
+                    "Seconds for the compilers of the JVMs, before the idle time begins; by default ${DEFAULT-VALUE}.")
+    private int warmUpS;
+
     @Option(names = "--corosync-idle", defaultValue = "30", description = "Seconds; by default ${DEFAULT-VALUE}.")
     private int corosyncIdleS;
 
@@ -72,6 +79,7 @@ public final class CompareManyCommand extends Scenario {
     protected void run() throws Exception {
         CorosyncPackages.require();
         try (RingUnderTest ring = ring(Contender.TOTEMIC_CPG)) {
+            warmUp(ring);
             report().claim(idle(ring, idleS) == 0, "the idle ring has not changed in %d s", idleS);
             report().claim(
                             cut(ring, 4).stream().allMatch(gapMs -> gapMs <= GAP_WITH_SILENCE_MS),
@@ -100,6 +108,15 @@ public final class CompareManyCommand extends Scenario {
                         : daemons);
         report().say("%s: all clients are in one group", contender.label());
         return ring;
+    }
+
+    /** Many JVMs that start at once on few cores keep each other from answering, which says nothing of idle nodes. */
+    private void warmUp(final RingUnderTest ring) throws InterruptedException {
+        final long formations = ring.formations();
+        TimeUnit.SECONDS.sleep(warmUpS);
+        report().row(
+                        "%s: %d new rings in the %d s of warming up",
+                        ring.contender().label(), ring.formations() - formations, warmUpS);
     }
 
     /** Returns how many configurations the nodes have installed meanwhile. */
