@@ -145,7 +145,7 @@ final class SynchronisationTest {
                 .at(STARTED)
                 .degrade(nodes(3), nodes(1), FrameStream.TOKEN, LinkConditions.CALM.delaying(100_000_000L, 0))
                 .start(2)
-                .after(Duration.ofMillis(590 + 9L * seed));
+                .after(Duration.ofMillis(490 + 9L * seed));
     }
 
     /** Whether node 1 or 3 delivered a message of node 2 on a ring of all nodes, but was not notified of that ring. */
