@@ -4,6 +4,7 @@
  */
 package io.totemic.protocol.crypto;
 
+import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameProtection;
@@ -112,7 +113,10 @@ public final class KeyRing implements FrameProtection {
 
     private LiveKey loaded(final int keyId) {
         final LiveKey key = find(keyId);
-        Invariants.check(key != null, "key %s is not loaded", ClusterKey.idText(keyId));
+        if (key == null) {
+            // Not Invariants.check, whose argument would be formatted for each frame that is sent.
+            throw new InvariantViolation("key " + ClusterKey.idText(keyId) + " is not loaded");
+        }
         return key;
     }
 
