@@ -26,12 +26,6 @@ final class LoopIdle {
      */
     static final long SLEEP = -2;
 
-    /**
-     * For WAITING: yields after a turn with work while the ring carries no data. Each token and heartbeat costs that
-     * many.
-     */
-    private static final int YIELDS_WITHOUT_DATA = 1;
-
     private RingLoopSettings settings;
     private long activeUntilNs;
     private long dataUntilNs;
@@ -85,8 +79,9 @@ final class LoopIdle {
     }
 
     private long waiting(final long nowNs) {
-        final int yields = nowNs < dataUntilNs ? settings.yieldsPerBackoff() : YIELDS_WITHOUT_DATA;
-        if (emptyTurns >= yields) {
+        // On a busy host, Linux charges a thread that yields for the rest of its time slice. A loop that yielded after
+        // each pulse would therefore wait for its turn like one that never sleeps.
+        if (nowNs >= dataUntilNs || emptyTurns >= settings.yieldsPerBackoff()) {
             return SLEEP;
         }
         emptyTurns++;

@@ -475,7 +475,6 @@ final class RingLoopTest {
 
         final LoopIdle waiting = new LoopIdle(RingLoopSettings.DEFAULT.withIdle(IdleStrategy.of("waiting")));
         waiting.onOther(0);
-        assertThat(waiting.nextWaitNs(false, 0)).isEqualTo(LoopIdle.YIELD);
         assertThat(waiting.nextWaitNs(false, 0)).as("there is no data").isEqualTo(LoopIdle.SLEEP);
         waiting.onData(0);
         for (int turn = 0; turn < RingLoopSettings.DEFAULT.yieldsPerBackoff(); turn++) {
@@ -484,7 +483,6 @@ final class RingLoopTest {
         assertThat(waiting.nextWaitNs(false, 0)).isEqualTo(LoopIdle.SLEEP);
         final long laterNs = RingLoopSettings.DEFAULT.activeAfterDataNs();
         waiting.onOther(laterNs);
-        assertThat(waiting.nextWaitNs(false, laterNs)).isEqualTo(LoopIdle.YIELD);
         assertThat(waiting.nextWaitNs(false, laterNs))
                 .as("the data was long ago")
                 .isEqualTo(LoopIdle.SLEEP);
@@ -492,7 +490,7 @@ final class RingLoopTest {
         assertThat(waiting.nextWaitNs(false, laterNs))
                 .as("only the driver was busy")
                 .isEqualTo(LoopIdle.SLEEP);
-        waiting.onOther(laterNs);
+        waiting.onData(laterNs);
         assertThat(waiting.nextWaitNs(false, laterNs)).isEqualTo(LoopIdle.YIELD);
 
         final LoopIdle parking = new LoopIdle(RingLoopSettings.DEFAULT.withIdle(IdleStrategy.of("parking")));
