@@ -26,9 +26,13 @@ public final class NodeSet implements Iterable<NodeId> {
     /** The values of the same nodes. Large clusters compare sets for each frame, which is faster on plain numbers. */
     private final int[] values;
 
-    private NodeSet(final NodeId[] ascending) {
+    private NodeSet(final NodeId[] ascending, final int[] values) {
         this.ascending = ascending;
-        values = new int[ascending.length];
+        this.values = values;
+    }
+
+    private NodeSet(final NodeId[] ascending) {
+        this(ascending, new int[ascending.length]);
         for (int i = 0; i < values.length; i++) {
             values[i] = ascending[i].value();
         }
@@ -172,7 +176,16 @@ public final class NodeSet implements Iterable<NodeId> {
 
     /** This set without {@code node}. */
     public NodeSet minus(final NodeId node) {
-        return contains(node) ? minus(of(node)) : this;
+        if (!contains(node)) {
+            return this;
+        }
+        final int index = indexOf(node);
+        final int count = size() - 1;
+        final NodeId[] nodes = Arrays.copyOf(ascending, count);
+        final int[] numbers = Arrays.copyOf(values, count);
+        System.arraycopy(ascending, index + 1, nodes, index, count - index);
+        System.arraycopy(values, index + 1, numbers, index, count - index);
+        return count == 0 ? EMPTY : new NodeSet(nodes, numbers);
     }
 
     /** The difference. */

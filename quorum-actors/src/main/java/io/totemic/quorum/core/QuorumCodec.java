@@ -186,6 +186,11 @@ final class QuorumCodec {
      * Decodes consecutive messages, up to the first invalid one. Skips message types of later builds. Never throws.
      */
     static List<QuorumMessage> decodeAll(final NodeId sender, final byte[] bytes) {
+        return decodeAll(sender, bytes, new RosterReader());
+    }
+
+    /** The same for one of several contributions, which share a reader of rosters. */
+    static List<QuorumMessage> decodeAll(final NodeId sender, final byte[] bytes, final RosterReader rosters) {
         final List<QuorumMessage> messages = new ArrayList<>();
         int at = 0;
         while (bytes.length - at >= HEADER_BYTES) {
@@ -195,7 +200,7 @@ final class QuorumCodec {
                 break;
             }
             final ByteBuffer whole = ByteBuffer.wrap(bytes, at, size).slice().order(ByteOrder.LITTLE_ENDIAN);
-            final QuorumMessage message = decode(sender, whole);
+            final QuorumMessage message = decode(sender, whole, rosters);
             if (message != null) {
                 messages.add(message);
             } else if (isKnown(whole.getInt(0))) {
@@ -228,10 +233,10 @@ final class QuorumCodec {
      * Decodes a message from {@code sender}; null if it is invalid or {@code sender} may not send it. Never throws.
      */
     static QuorumMessage decode(final NodeId sender, final byte[] bytes) {
-        return decode(sender, ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN));
+        return decode(sender, ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), new RosterReader());
     }
 
-    private static QuorumMessage decode(final NodeId sender, final ByteBuffer bytes) {
+    private static QuorumMessage decode(final NodeId sender, final ByteBuffer bytes, final RosterReader rosters) {
         if (bytes.limit() < HEADER_BYTES || bytes.getInt(8) != bytes.limit()) {
             return null;
         }
@@ -244,8 +249,8 @@ final class QuorumCodec {
                         case WINDOW_EXPIRED -> windowExpired(bytes);
                         case MODES_CHANGED -> modesChanged(bytes);
                         case TALLY_STATE -> tallyState(sender, bytes);
-                        case ROSTER_RECORD -> RosterCodec.getRecord(bytes);
-                        case ROSTER_WANTED -> rosterWanted(bytes);
+                        case ROSTER_RECORD -> RosterCodec.getRecord(bytes, rosters);
+                        case ROSTER_WANTED -> rosterWanted(rosters.get(bytes));
                         case CLAIM -> RosterCodec.getClaim(bytes);
                         case IDENTITY_STORED -> new QuorumMessage.IdentityStored(bytes.getLong());
                         case DEVICE_REPORT -> deviceReport(bytes);
@@ -303,8 +308,7 @@ final class QuorumCodec {
         return new QuorumMessage.ModesChanged((bits & TWO_NODE) != 0, (bits & WAIT_FOR_ALL) != 0);
     }
 
-    private static QuorumMessage.RosterWanted rosterWanted(final ByteBuffer bytes) {
-        final Roster roster = RosterCodec.get(bytes);
+    private static QuorumMessage.RosterWanted rosterWanted(final Roster roster) {
         return roster == null ? null : new QuorumMessage.RosterWanted(roster);
     }
 

@@ -155,8 +155,9 @@ public final class RingTally {
     public void onSynchronised(final SortedMap<NodeId, byte[]> contributions, final Effects<QuorumEffect> out) {
         final TreeMap<NodeId, VoteTally> tallies = new TreeMap<>();
         final TreeMap<NodeId, List<QuorumMessage>> said = new TreeMap<>();
+        final RosterReader reader = new RosterReader();
         contributions.forEach((member, contribution) -> {
-            final List<QuorumMessage> messages = QuorumCodec.decodeAll(member, contribution);
+            final List<QuorumMessage> messages = QuorumCodec.decodeAll(member, contribution, reader);
             said.put(member, messages);
             messages.stream()
                     .filter(TallyState.class::isInstance)

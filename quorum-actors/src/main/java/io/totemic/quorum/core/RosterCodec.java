@@ -125,10 +125,10 @@ final class RosterCodec {
     }
 
     /** Like {@link #get}. */
-    static RosterRecord getRecord(final ByteBuffer bytes) {
+    static RosterRecord getRecord(final ByteBuffer bytes, final RosterReader rosters) {
         final long number = bytes.getLong();
         final boolean hasPledge = bytes.getInt() != 0;
-        final Roster agreed = get(bytes);
+        final Roster agreed = rosters.get(bytes);
         if (agreed == null || number < 0) {
             return null;
         }
@@ -136,7 +136,7 @@ final class RosterCodec {
             return new RosterRecord(number, agreed, Optional.empty());
         }
         final long ringSeq = bytes.getLong();
-        final Roster next = get(bytes);
+        final Roster next = rosters.get(bytes);
         return next == null
                 ? null
                 : new RosterRecord(number, agreed, Optional.of(new RosterRecord.Pledge(ringSeq, next)));

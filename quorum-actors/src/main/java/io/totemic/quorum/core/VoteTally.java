@@ -154,8 +154,8 @@ public final class VoteTally {
     /** Applies a report of {@code sender} about itself or its quorum device. */
     public void onNodeInfo(final NodeId sender, final NodeInfo info) {
         if (info.node() == null) {
-            final NodeEntry from = nodes.get(sender);
-            final boolean isFollowed = !isQuorate && from != null && from.has(NodeFlags.QUORATE);
+            final boolean isFollowed =
+                    !isQuorate && nodes.containsKey(sender) && nodes.get(sender).has(NodeFlags.QUORATE);
             final int before = deviceVotes;
             deviceVotes = isFollowed ? info.votes() : Math.max(deviceVotes, info.votes());
             if (deviceVotes != before) {
@@ -163,7 +163,6 @@ public final class VoteTally {
             }
             return;
         }
-        final NodeEntry before = nodes.get(info.node());
         final boolean isLeaving = info.has(NodeFlags.LEAVING);
         boolean allowDecrease = isLeaving;
         if (!isQuorate && info.has(NodeFlags.QUORATE)) {
@@ -177,7 +176,7 @@ public final class VoteTally {
                 info.votes(),
                 imposes ? info.expectedVotes() : own().expectedVotes(),
                 info.flags());
-        nodes.put(info.node(), after);
+        final NodeEntry before = nodes.put(info.node(), after);
         if (modes.isLastManStanding() && info.votes() > 1) {
             modes = modes.withoutLastManStanding();
             isWindowOpen = false;
@@ -187,9 +186,11 @@ public final class VoteTally {
         }
         // Read the entry again: the recalculation may have cleared this node's own flag. The end of the wait takes
         // effect with the next recalculation.
-        final NodeEntry now = nodes.get(info.node());
-        if (modes.isWaitForAll() && now.has(NodeFlags.QUORATE) && !now.has(NodeFlags.WAITING_FOR_ALL)) {
-            waitForAll(false);
+        if (modes.isWaitForAll()) {
+            final NodeEntry now = nodes.get(info.node());
+            if (now.has(NodeFlags.QUORATE) && !now.has(NodeFlags.WAITING_FOR_ALL)) {
+                waitForAll(false);
+            }
         }
     }
 

@@ -69,9 +69,9 @@ final class Accusations {
 
     /** Whom to exclude now. Those that remain are a majority. */
     Optional<SilenceEffect.Exclude> verdict(final PrimaryRule rule, final boolean mayBan) {
-        if (last == null || !last.rule.equals(rule) || last.mayBan != mayBan) {
-            last = new Verdict(rule, mayBan, decide(rule, mayBan));
-        }
+        final boolean isKnown = last != null && last.rule.equals(rule) && last.mayBan == mayBan;
+        // An equal rule replaces the last one too, so that the next call need not compare their votes.
+        last = new Verdict(rule, mayBan, isKnown ? last.exclusion : decide(rule, mayBan));
         return last.exclusion;
     }
 

@@ -54,6 +54,9 @@ final class Suspicions {
 
     private NodeSet known = NodeSet.EMPTY;
 
+    /** The epochs of the known nodes, in the same order. They are compared after each pulse. */
+    private long[] knownLives = {};
+
     /**
      * The result of the last look at all peers. Most pulses change nothing, and a look for each of them would make the
      * work of a node grow with the square of the number of nodes.
@@ -91,7 +94,12 @@ final class Suspicions {
 
     /** The next process of a node may be of a build without pulses. */
     void forgetRestarted(final ToLongFunction<NodeId> lifeOf) {
-        if (peers.entrySet().removeIf(each -> each.getValue().life != lifeOf.applyAsLong(each.getKey()))) {
+        for (int i = 0; i < knownLives.length; i++) {
+            if (knownLives[i] != lifeOf.applyAsLong(known.get(i))) {
+                peers.remove(known.get(i));
+            }
+        }
+        if (peers.size() < knownLives.length) {
             onPeersChanged();
         }
     }
@@ -103,6 +111,7 @@ final class Suspicions {
 
     private void onPeersChanged() {
         known = NodeSet.copyOf(peers.keySet());
+        knownLives = peers.values().stream().mapToLong(peer -> peer.life).toArray();
         lookAgain();
     }
 
