@@ -7,11 +7,11 @@ package io.totemic.simulation;
 import io.totemic.Replicas;
 import io.totemic.protocol.NodeSet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRefWithCell;
@@ -44,7 +44,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
 
     private final SimulatedScheduling scheduling;
     private final Failures failures;
-    private final Map<String, Owner> byActor = new TreeMap<>();
+    private final Map<String, Owner> byActor = new HashMap<>();
     // Only for look-ups, since its order differs between runs.
     private final IdentityHashMap<ActorSystem, Owner> bySystem = new IdentityHashMap<>();
     private final Map<SimulatedNode, List<Runnable>> held = new LinkedHashMap<>();

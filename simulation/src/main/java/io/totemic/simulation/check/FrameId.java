@@ -29,10 +29,10 @@ public record FrameId(RingId ringId, int seq, NodeId sender, int contentHash, bo
         return new FrameId(ringName, frame.seq(), frame.sender(), Arrays.hashCode(frame.payload()), frame.isSafe());
     }
 
-    /** Checkers look up frames very often, and these two fields tell them apart. */
+    /** Checkers look up frames very often, and these three numbers tell them apart. */
     @Override
     public int hashCode() {
-        return 31 * contentHash + seq;
+        return 31 * (31 * contentHash + seq) + Long.hashCode(ringId.seq());
     }
 
     @Override
