@@ -34,6 +34,7 @@ final class AeronSession implements AutoCloseable {
     /** Tokens and control frames, from each node to every other. */
     static final int PEER_STREAM = 2;
 
+    private static final int EVENTS_PER_DRIVE = 256;
     private static final int MEBIBYTE = 1024 * 1024;
     private static final long START_LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
     // The client must survive any pause of the process, because the ring has its own timeouts. So these are hours, in
@@ -201,7 +202,12 @@ final class AeronSession implements AutoCloseable {
 
     /** Runs one round of driver and client. Returns the work done. */
     int drive() {
-        final int work = agents.turn() + clientInvoker.invoke();
+        int work = agents.turn();
+        // The client takes one event of the driver in a round. On a slow host with many peers it would fall so far
+        // behind that the driver closes each incoming stream before the client has opened it.
+        for (int events = 0; events < EVENTS_PER_DRIVE && clientInvoker.invoke() > 0; events++) {
+            work++;
+        }
         errors.rethrow();
         if (!isAllOpen) {
             isAllOpen = isAllOpen();
@@ -260,6 +266,11 @@ final class AeronSession implements AutoCloseable {
             isConnected &= toPeer == null || peersExpected < port.addresses().numbers() - 1 || toPeer.isConnected();
         }
         return isConnected;
+    }
+
+    /** For tests. */
+    int incomingStreams() {
+        return dataIn.images() + fromPeers.images();
     }
 
     Aeron client() {

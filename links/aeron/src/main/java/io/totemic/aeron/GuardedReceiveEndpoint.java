@@ -220,7 +220,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
     }
 
     private boolean isOfPeer(final int session, final int bytes) {
-        final int peer = port.sessionIds().peerOf(session);
+        final int peer = port.peerOf(session, source);
         if (peer != SessionIds.NOBODY) {
             port.onHeard(peer, source, bytes, clock.realNs());
             return true;

@@ -211,6 +211,19 @@ final class LinkPort implements AutoCloseable {
         return session;
     }
 
+    /** Number of the peer whose session comes from this address, or {@link SessionIds#NOBODY}. */
+    int peerOf(final int session, final InetSocketAddress source) {
+        final int[] candidates = sessionIds.peersOf(session);
+        for (int i = 1; i < candidates.length; i++) {
+            for (final UdpLink link : links) {
+                if (source.equals(link.addresses().of(candidates[i]))) {
+                    return candidates[i];
+                }
+            }
+        }
+        return candidates.length == 0 ? SessionIds.NOBODY : candidates[0];
+    }
+
     /** Maximum length of a datagram at the moment, in bytes without the headers of IP and UDP. */
     int datagramBytes() {
         return links.length == 1 && links[0].paths() != null ? links[0].paths().usableBytes() : narrowestBytes;
@@ -394,10 +407,16 @@ final class LinkPort implements AutoCloseable {
     /** Sends a receiver's report to the sender. Never by the multicast group, which the sender may not receive. */
     int sendReport(final ByteBuffer report, final InetSocketAddress sender) {
         final int bytes = report.remaining();
-        final int peer = sessionIds.peerOf(Segments.reportedSessionId(report));
+        final int session = Segments.reportedSessionId(report);
+        final int peer = peerOf(session, sender);
         if (peer != SessionIds.NOBODY && hadOtherLinks) {
             // Aeron remembers the address at which the stream began, whose link may be dead or gone.
-            return sendToPeer(report, report.position(), report.limit(), peer);
+            final int from = report.position();
+            int least = bytes;
+            for (final int candidate : sessionIds.peersOf(session)) {
+                least = Math.min(least, sendToPeer(report, from, from + bytes, candidate));
+            }
+            return least;
         }
         final InetSocketAddress receiver =
                 peer == SessionIds.NOBODY ? sender : addresses().replacing(peer, sender);

@@ -6,13 +6,14 @@ package io.totemic.aeron;
 
 import io.totemic.protocol.NodeId;
 import java.util.SplittableRandom;
-import org.agrona.collections.Int2IntHashMap;
+import java.util.stream.IntStream;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Aeron session ids that identify the sender. The upper half is derived from node and stream. The lower half is drawn
- * for each publication, because Aeron takes a repeated id for the same session. So sessions that belong to no node of
- * the nodelist cost no memory. Anyone who knows the node ids can forge such an id; the frames are then dropped because
- * of their envelope.
+ * Aeron session ids that identify the sender. The upper half is derived from node and stream. The lower half counts
+ * the publications from a random start, because Aeron takes a repeated id for the same session. So sessions that belong
+ * to no node of the nodelist cost no memory. Anyone who knows the node ids can forge such an id; the frames are then
+ * dropped because of their envelope.
  */
 final class SessionIds {
 
@@ -28,14 +29,16 @@ final class SessionIds {
     /** Nodes may be added while Aeron runs, whose limit is fixed. */
     private static final int PEERS_AT_LEAST = 16;
 
+    private static final int[] NO_PEERS = {};
+
     private final NodeId self;
-    private final SplittableRandom random;
-    private final Int2IntHashMap peerTags = new Int2IntHashMap(NOBODY);
+    private final Int2ObjectHashMap<int[]> peerTags = new Int2ObjectHashMap<>();
+    private int publications;
 
     /** The session ids of node {@code self}, which has no peers yet. */
     SessionIds(final NodeId self, final long seed) {
         this.self = self;
-        random = new SplittableRandom(seed);
+        publications = new SplittableRandom(seed).nextInt();
     }
 
     /** Replaces the peers, by the numbers that they have in {@code addresses}. */
@@ -44,7 +47,11 @@ final class SessionIds {
         for (int number = 0; number < addresses.numbers(); number++) {
             if (addresses.isPeer(number)) {
                 for (int stream = AeronSession.DATA_STREAM; stream <= AeronSession.PEER_STREAM; stream++) {
-                    peerTags.put(tag(addresses.node(number), stream), number);
+                    final int tag = tag(addresses.node(number), stream);
+                    peerTags.put(
+                            tag,
+                            IntStream.concat(IntStream.of(peersOf(tag << HALF_BITS)), IntStream.of(number))
+                                    .toArray());
                 }
             }
         }
@@ -52,12 +59,12 @@ final class SessionIds {
 
     /** A session id for a new publication of this node. */
     int next(final int streamId) {
-        return tag(self, streamId) << HALF_BITS | random.nextInt(1 << HALF_BITS);
+        return tag(self, streamId) << HALF_BITS | Math.floorMod(publications++, 1 << HALF_BITS);
     }
 
-    /** Number of the peer that the session can belong to, or {@link #NOBODY}. */
-    int peerOf(final int sessionId) {
-        return peerTags.get(sessionId >>> HALF_BITS);
+    /** Numbers of the peers that the session can belong to. Node ids that are far apart can share an upper half. */
+    int[] peersOf(final int sessionId) {
+        return peerTags.getOrDefault(sessionId >>> HALF_BITS, NO_PEERS);
     }
 
     /** Whether the session can belong to this node; a multicast group also returns a node's own frames. */

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** To which node a session id belongs. */
@@ -42,8 +43,8 @@ class SessionIdsTest {
                 }
                 final SessionIds sending = of(sender, sender.unsigned());
                 for (int stream = AeronSession.DATA_STREAM; stream <= AeronSession.PEER_STREAM; stream++) {
-                    assertThat(known.peerOf(sending.next(stream))).isEqualTo(place);
-                    assertThat(known.peerOf(sending.next(stream))).isEqualTo(place);
+                    assertThat(known.peersOf(sending.next(stream))).containsExactly(place);
+                    assertThat(known.peersOf(sending.next(stream))).containsExactly(place);
                 }
             }
         }
@@ -55,21 +56,25 @@ class SessionIdsTest {
         final SplittableRandom random = new SplittableRandom(7);
         int taken = 0;
         for (int i = 0; i < 100_000; i++) {
-            taken += known.peerOf(random.nextInt()) == SessionIds.NOBODY ? 0 : 1;
+            taken += known.peersOf(random.nextInt()).length;
         }
         assertThat(taken).as("4 of 65536 in the mean").isLessThan(40);
         assertThat(known.limit()).as("of 16 peers or more").isEqualTo(128);
     }
 
+    /** Aeron refuses the second of two equal ids, and a node with many peers then fails to start. */
     @Test
-    void shouldNotGiveTheSameSessionAgainSoon() {
+    void shouldGiveEachPublicationAnIdOfItsOwn() {
         final SessionIds sending = of(NodeId.of(1), 3);
-        int same = 0;
-        for (int i = 0; i < 1_000; i++) {
-            final int first = sending.next(1);
-            final int second = sending.next(1);
-            same += first == second ? 1 : 0;
-        }
-        assertThat(same).isLessThan(3);
+        assertThat(IntStream.range(0, 65_536)
+                        .map(i -> sending.next(AeronSession.PEER_STREAM))
+                        .distinct()
+                        .count())
+                .isEqualTo(65_536);
+    }
+
+    @Test
+    void shouldBeginElsewhereAfterARestart() {
+        assertThat(of(NodeId.of(1), 3).next(1)).isNotEqualTo(of(NodeId.of(1), 4).next(1));
     }
 }
