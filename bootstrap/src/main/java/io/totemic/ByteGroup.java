@@ -7,22 +7,17 @@ package io.totemic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
-import io.totemic.cpg.core.Lag;
-import io.totemic.node.NodeRequests;
-import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
-import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
+import io.totemic.spi.GroupPort;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -38,15 +33,15 @@ public final class ByteGroup {
     private final GroupMember self;
     private final ActorRef<Cpg.Command> cpg;
     private final SendLine sends;
-    private final NodeRequests requests;
+    private final GroupPort port;
 
     @InternalApi
-    public ByteGroup(final String name, final GroupMember self, final SendLine sends, final NodeRequests requests) {
+    public ByteGroup(final String name, final GroupPort port) {
         this.name = name;
-        this.self = self;
-        this.requests = requests;
+        this.port = port;
+        self = port.self();
+        sends = port.sends();
         cpg = sends.cpg();
-        this.sends = sends;
     }
 
     /** Name of the group. */
@@ -76,7 +71,7 @@ public final class ByteGroup {
         Objects.requireNonNull(payload, "payload");
         // Any other multicast is answered when it is taken from the line, or when that is closed.
         final CompletableFuture<SendResult> result =
-                options.isDeliveryAwaited() ? requests.failingAtEnd() : new CompletableFuture<>();
+                options.isDeliveryAwaited() ? port.futures().failingAtEnd() : new CompletableFuture<>();
         sends.send(new Cpg.Multicast(self, options, payload, result));
         return result;
     }
@@ -91,57 +86,7 @@ public final class ByteGroup {
      */
     public void multicastInOrder(
             final List<byte[]> payloads, final SendOptions options, final ActorRef<SentInOrder> replyTo) {
-        multicastInOrder(payloads, options, TokenHint.NONE, replyTo);
-    }
-
-    /** The same with a hint for the token. */
-    @InternalApi
-    public void multicastInOrder(
-            final List<byte[]> payloads,
-            final SendOptions options,
-            final TokenHint hint,
-            final ActorRef<SentInOrder> replyTo) {
-        if (options.isDeliveryAwaited()) {
-            throw new IllegalArgumentException("the delivery of messages that are sent in order cannot be awaited");
-        }
-        Objects.requireNonNull(replyTo, "replyTo");
-        payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
-        sends.send(new Cpg.MulticastInOrder(self, options, hint, payloads, replyTo));
-    }
-
-    /**
-     * Calls the client after the listener has been sent all that this node has received so far; with nothing if the
-     * ring changes or the listener's window is full. The client runs on the ring loop, and must only pass that on.
-     */
-    @InternalApi
-    public void fence(final Consumer<Optional<ReadFence>> client) {
-        cpg.tell(new Cpg.Fence(self, client));
-    }
-
-    /** See {@link Cpg.MulticastOnCredit}. */
-    @InternalApi
-    public void multicastOnCredit(final List<byte[]> payloads, final Runnable receipt) {
-        sends.send(new Cpg.MulticastOnCredit(self, payloads, receipt));
-    }
-
-    /** See {@link Cpg.MulticastPart}. */
-    @InternalApi
-    public CompletionStage<SendResult> multicastPart(final Payload part) {
-        final CompletableFuture<SendResult> result = requests.failingAtEnd();
-        cpg.tell(new Cpg.MulticastPart(self, part, result));
-        return result;
-    }
-
-    /** See {@link Cpg.AbandonParts}. */
-    @InternalApi
-    public void abandonParts() {
-        cpg.tell(new Cpg.AbandonParts(self));
-    }
-
-    /** Says how far the member is behind with events that it has acknowledged but still keeps. */
-    @InternalApi
-    public void lagging(final Lag lag) {
-        cpg.tell(new Cpg.Lagging(self, lag));
+        port.multicastInOrder(payloads, options, TokenHint.NONE, replyTo);
     }
 
     /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */
@@ -167,15 +112,20 @@ public final class ByteGroup {
      * accepted now. Other senders may use up the capacity first.
      */
     public CompletionStage<Done> whenOpen() {
-        final CompletableFuture<Done> open = requests.doneAtEnd();
+        final CompletableFuture<Done> open = port.futures().doneAtEnd();
         cpg.tell(new Cpg.AwaitCapacity(self, open));
         return open;
     }
 
     /** Leaves the group. Completes when the leave has been delivered on this node. */
     public CompletionStage<Done> leave() {
-        final CompletableFuture<Done> left = requests.doneAtEnd();
+        final CompletableFuture<Done> left = port.futures().doneAtEnd();
         cpg.tell(new Cpg.Leave(self, left));
         return left;
+    }
+
+    @InternalApi
+    public GroupPort port() {
+        return port;
     }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic;
 
-import io.totemic.node.EventReader;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -36,7 +35,30 @@ public sealed interface GroupEvent<T> {
 
     /** Converts {@code event}, decoding its message with {@code codec}. */
     static <T> GroupEvent<T> of(final MemberEvent event, final PayloadCodec<T> codec) {
-        return EventReader.read(event, codec);
+
+        if (event instanceof MemberEvent.Delivered delivered) {
+            return read(delivered, codec);
+        }
+        if (event instanceof MemberEvent.ConfigurationChanged changed) {
+            return new ConfigurationChanged<>(
+                    changed.group(), changed.configuration(), changed.members(), changed.joined(), changed.left());
+        }
+        return new FlowControl<>(event.group());
+    }
+
+    private static <T> GroupEvent<T> read(final MemberEvent.Delivered delivered, final PayloadCodec<T> codec) {
+        final T message;
+        try {
+            message = codec.decode(delivered.payload());
+        } catch (final RuntimeException e) {
+            return new Unreadable<>(
+                    delivered.group(),
+                    delivered.sender(),
+                    delivered.position(),
+                    delivered.payload(),
+                    e instanceof UnreadableMessageException ? e.getMessage() : e.toString());
+        }
+        return new Delivered<>(delivered.group(), delivered.sender(), delivered.position(), message);
     }
 
     /**

@@ -5,7 +5,6 @@
 package io.totemic;
 
 import io.totemic.annotation.DoNotImplement;
-import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.HypotheticalPart;
 import io.totemic.protocol.NodeId;
@@ -18,7 +17,6 @@ import io.totemic.quorum.core.VoteChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -42,24 +40,6 @@ public interface Quorum {
 
     /** Sends the current quorum decision to {@code subscriber}, and each change of it until the subscriber stops. */
     CompletionStage<Done> subscribe(ActorRef<VoteQuorum.VerdictChanged> subscriber);
-
-    /** The same, and also when only the roster changes. */
-    @InternalApi
-    default CompletionStage<Done> subscribeToRosters(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
-        return subscribe(subscriber);
-    }
-
-    /** Passes a command to the votequorum actor, for the quorum device of this node. */
-    @InternalApi
-    default CompletionStage<Done> tell(final VoteQuorum.Command command) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("tell"));
-    }
-
-    /** The same for a command with an answer. */
-    @InternalApi
-    default <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("ask"));
-    }
 
     /**
      * Changes the expected votes of the complete cluster at all members, like {@code corosync-quorumtool -e}. Refused

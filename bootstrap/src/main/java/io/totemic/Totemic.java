@@ -5,31 +5,23 @@
 package io.totemic;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.totemic.annotation.InternalApi;
-import io.totemic.calls.ApplicationSide;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.core.CpgCounters;
-import io.totemic.journal.NodeJournal;
-import io.totemic.node.NodeGuardian;
-import io.totemic.node.NodeSettings;
-import io.totemic.node.NodeStarter;
-import io.totemic.node.TypedMembership;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.link.Links;
-import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,7 +30,6 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.ExtensionSetup;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The Totemic node of an actor system.
@@ -53,7 +44,7 @@ import org.apache.pekko.actor.typed.Props;
  * <p>An actor system has one node, which is started once. Safe from any thread; no future is completed on the ring
  * loop.
  */
-public final class Totemic implements Extension, TotemicNode, ApplicationSide {
+public final class Totemic implements Extension, TotemicNode {
 
     /** The id of the extension. */
     public static final class Id extends ExtensionId<Totemic> {
@@ -62,7 +53,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
 
         @Override
         public Totemic createExtension(final ActorSystem<?> system) {
-            return new Totemic(system);
+            return new Totemic(system, NodeLifecycle.create(system));
         }
     }
 
@@ -73,48 +64,19 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
      */
     @InternalApi
     public static final class Setup extends ExtensionSetup<Totemic> {
-
-        /**
-         * For the node {@code self}.
-         *
-         * @param protocolActors completed when the node has started
-         * @param terminated completed when the node has terminated
-         */
-        public Setup(
-                final NodeId self,
-                final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
-                final CompletableFuture<Done> terminated) {
-            this(self, protocolActors, terminated, new Replicas());
-        }
-
-        /** Like the other constructor, with the replicas on that node. */
-        public Setup(
-                final NodeId self,
-                final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
-                final CompletableFuture<Done> terminated,
-                final Replicas replicas) {
-            super(Id.INSTANCE, system -> new Totemic(system, self, protocolActors, terminated, replicas));
+        public Setup(final Function<ActorSystem<?>, NodeLifecycle> running) {
+            super(Id.INSTANCE, system -> new Totemic(system, running.apply(system)));
         }
     }
 
     private final ActorSystem<?> system;
-    private final NodeStarter starter;
+    private final NodeLifecycle lifecycle;
     private final TotemicNode node;
-    private final AtomicInteger spawned = new AtomicInteger();
 
-    private Totemic(final ActorSystem<?> system) {
-        this(system, null, new CompletableFuture<>(), new CompletableFuture<>(), new Replicas());
-    }
-
-    private Totemic(
-            final ActorSystem<?> system,
-            final NodeId given,
-            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
-            final CompletableFuture<Done> terminated,
-            final Replicas replicas) {
+    private Totemic(final ActorSystem<?> system, final NodeLifecycle lifecycle) {
         this.system = system;
-        starter = new NodeStarter(this, given, protocolActors, terminated, replicas);
-        node = starter.node();
+        this.lifecycle = lifecycle;
+        node = lifecycle.node();
     }
 
     /** The Totemic of this actor system. It is not started by this call. */
@@ -128,7 +90,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
      * {@code totemic.discovery.dns.name}, it first waits until DNS lists enough nodes.
      */
     public CompletionStage<Done> start() {
-        return starter.start();
+        return lifecycle.start();
     }
 
     /** Starts the node {@code self} of {@code cluster} with default limits; see {@link #start(TotemicSettings)}. */
@@ -145,7 +107,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
      * {@code IllegalStateException} if the node was started before.
      */
     public CompletionStage<Done> start(final TotemicSettings settings) {
-        return starter.start(settings, ConfigFactory.empty());
+        return lifecycle.start(settings);
     }
 
     /**
@@ -160,29 +122,24 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     @InternalApi
     public CompletionStage<Done> start(
             final TotemicSettings settings, final UnaryOperator<Links> around, final NodeProbe probe) {
-        return starter.startInstrumented(settings, around, probe, ConfigurationFile.NONE);
-    }
-
-    /** The configuration with which the node is started; completes when the start begins. */
-    @InternalApi
-    public CompletionStage<ClusterConfig> startedWith() {
-        return starter.startedWith();
+        return lifecycle.start(
+                settings, Instrumentation.NONE.aroundLinks(around).withProbe(probe));
     }
 
     /** Whether the node runs. Requests to a node that does not run are answered later, or never. */
     boolean isStarted() {
-        return starter.isStarted();
+        return lifecycle.isStarted();
     }
 
     @Override
     public NodeId self() {
-        return starter.self();
+        return node.self();
     }
 
     /** Also called by {@code CoordinatedShutdown}. */
     @Override
     public CompletionStage<Done> leave() {
-        return starter.leave();
+        return lifecycle.leave();
     }
 
     @Override
@@ -214,8 +171,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     @Override
     public <T> CompletionStage<Group<T>> join(
             final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
-        // Joins through joinBytes of this class, so that a probe sees the events of the member.
-        return TypedMembership.join(this, this, group, codec, listener);
+        return lifecycle.join(group, codec, listener);
     }
 
     @Override
@@ -228,39 +184,26 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
         return node.codecOf(type);
     }
 
-    @Override
+    /** The actor system of this node. */
     public ActorSystem<?> system() {
         return system;
     }
 
-    @Override
-    @InternalApi
+    /** Spawns an actor that lives as long as the actor system. A number is added to its name. */
     public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
-        return spawn(behavior, name, Props.empty());
-    }
-
-    @Override
-    @InternalApi
-    public Executor callbacks() {
-        return node.callbacks();
-    }
-
-    @Override
-    @InternalApi
-    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
-        return system.systemActorOf(behavior, name + "-" + spawned.incrementAndGet(), props);
+        return node.services().spawn(behavior, name);
     }
 
     @Override
     public CompletionStage<ByteGroup> joinBytes(
             final String group, final ActorRef<MemberEvent> listener, final long windowBytes) {
-        return node.joinBytes(group, starter.watched(group, listener), windowBytes);
+        return node.joinBytes(group, lifecycle.watched(group, listener), windowBytes);
     }
 
     @Override
     public CompletionStage<ByteGroup> joinBytes(
             final String group, final MemberListener listener, final Executor executor, final long windowBytes) {
-        return node.joinBytes(group, starter.watched(group, listener), executor, windowBytes);
+        return node.joinBytes(group, lifecycle.watched(group, listener), executor, windowBytes);
     }
 
     @Override
@@ -270,7 +213,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
             final MemberListener listener,
             final ActorRef<?> owner,
             final long windowBytes) {
-        return node.joinForProcess(group, processId, starter.watched(group, listener), owner, windowBytes);
+        return node.joinForProcess(group, processId, lifecycle.watched(group, listener), owner, windowBytes);
     }
 
     @Override
@@ -281,12 +224,6 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     @Override
     public CompletionStage<CpgCounters> groupCounters() {
         return node.groupCounters();
-    }
-
-    @Override
-    @InternalApi
-    public void watchMember(final GroupMember member, final Runnable action) {
-        node.watchMember(member, action);
     }
 
     @Override
@@ -315,31 +252,7 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
      * @param config the whole configuration, for example {@code ConfigFactory.load()} after its file was changed
      */
     public CompletionStage<ReloadResult> reload(final Config config) {
-        return starter.reload(config);
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<ReloadResult> reload() {
-        return node.reload();
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<NodeSettings> settings() {
-        return node.settings();
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<Done> reconfigure(final ClusterConfig next) {
-        return node.reconfigure(next);
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<String> refusalOf(final ClusterConfig next) {
-        return starter.refusalOf(next);
+        return lifecycle.reload(config);
     }
 
     @Override
@@ -348,20 +261,18 @@ public final class Totemic implements Extension, TotemicNode, ApplicationSide {
     }
 
     @Override
-    @InternalApi
-    public NodeJournal journal() {
-        return starter.journal();
-    }
-
-    @Override
     @Deprecated
     public CompletionStage<Done> subscribeQuorum(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
         return node.quorum().subscribe(subscriber);
     }
 
-    /** For tools that start the node with probes. */
+    @Override
     @InternalApi
-    public NodeStarter starter() {
-        return starter;
+    public NodeServices services() {
+        return node.services();
+    }
+
+    NodeLifecycle lifecycle() {
+        return lifecycle;
     }
 }

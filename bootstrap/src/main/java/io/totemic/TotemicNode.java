@@ -6,16 +6,13 @@ package io.totemic;
 
 import io.totemic.annotation.DoNotImplement;
 import io.totemic.annotation.InternalApi;
-import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.core.CpgCounters;
-import io.totemic.journal.NodeJournal;
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.quorum.VoteQuorum;
-import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -24,8 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
 
 /**
  * The node as the actors of an application use it. Code written against this interface runs on a real node
@@ -148,71 +143,6 @@ public interface TotemicNode {
     }
 
     /**
-     * Makes all members of the ring reload their configuration files. Either all of them change at the same place in
-     * the order, or none does.
-     */
-    @InternalApi
-    default CompletionStage<ReloadResult> reload() {
-        return CompletableFuture.completedFuture(new ReloadResult.Refused(List.of("this node cannot reload")));
-    }
-
-    /** The settings with which this node now runs. */
-    @InternalApi
-    default CompletionStage<NodeSettings> settings() {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("this node does not tell its settings"));
-    }
-
-    /**
-     * Changes this node to what {@code next} says of everything that can change while a node runs; see
-     * {@link NodeSettings#changedTo}. Completes when the protocol actors have been told. Changes only this node: the
-     * caller sees to it that the members of the ring agree.
-     */
-    @InternalApi
-    default CompletionStage<Done> reconfigure(final ClusterConfig next) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("this node cannot be reconfigured"));
-    }
-
-    /**
-     * Why the members of the ring could not change to {@code next} now, for example because they would lose quorum;
-     * empty if they could. Changes nothing.
-     */
-    @InternalApi
-    default CompletionStage<String> refusalOf(final ClusterConfig next) {
-        return CompletableFuture.completedFuture("this node cannot be reconfigured");
-    }
-
-    /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
-    @InternalApi
-    default void watchMember(final GroupMember member, final Runnable action) {
-        throw new UnsupportedOperationException("this node does not watch members");
-    }
-
-    /** Spawns an actor that belongs to the node, and to no actor of the application. */
-    @InternalApi
-    default <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
-        throw new UnsupportedOperationException("this node spawns no actors");
-    }
-
-    /** The same, on another dispatcher if the node has several. */
-    @InternalApi
-    default <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
-        return spawn(behavior, name);
-    }
-
-    /** The threads on which application code is called back. */
-    @InternalApi
-    default Executor callbacks() {
-        throw new UnsupportedOperationException("this node calls nothing back");
-    }
-
-    /** What has happened on this node recently; empty if nobody writes a journal for it. */
-    @InternalApi
-    default NodeJournal journal() {
-        return new NodeJournal();
-    }
-
-    /**
      * Notifies {@code subscriber} of the quorum decision now, and of each change until the subscriber ends.
      *
      * @deprecated use {@link Quorum#subscribe}
@@ -262,4 +192,10 @@ public interface TotemicNode {
 
     /** Completes when the node has terminated; fails if the node has failed. */
     CompletionStage<Done> whenTerminated();
+
+    /** What Totemic's own services and tools use of this node. */
+    @InternalApi
+    default NodeServices services() {
+        throw new UnsupportedOperationException("only the nodes of Totemic and of its test kit can run services");
+    }
 }

@@ -119,7 +119,7 @@ class ReloadedClusterTest {
         awaitMembers(NodeSet.of(NodeId.of(1), NodeId.of(2), third));
 
         for (int node = 1; node <= 3; node++) {
-            while (get(totemic(node).settings()).membership().tokenNs() != 2_650_000_000L) {
+            while (get(totemic(node).services().settings()).membership().tokenNs() != 2_650_000_000L) {
                 Thread.sleep(20);
             }
         }

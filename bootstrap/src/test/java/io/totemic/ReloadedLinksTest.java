@@ -65,7 +65,7 @@ class ReloadedLinksTest {
 
     private void awaitLinks(final Integer... numbers) throws InterruptedException {
         for (final ActorSystem<Void> system : systems) {
-            final HostConditions host = Totemic.get(system).journal().host();
+            final HostConditions host = Totemic.get(system).services().journal().host();
             while (!host.links().links().stream()
                     .filter(LinkStatus::isConnected)
                     .map(LinkStatus::link)
@@ -112,7 +112,7 @@ class ReloadedLinksTest {
         awaitLinks(1, 7);
 
         assertThat(get(first.view()).membership().operationalEntered()).isEqualTo(rings);
-        assertThat(first.journal().page().after(0))
+        assertThat(first.services().journal().page().after(0))
                 .extracting(JournalPage.Entry::event)
                 .contains(new NodeEvent.LinkChanged(1, NodeId.of(2), true));
     }

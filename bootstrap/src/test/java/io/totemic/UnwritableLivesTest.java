@@ -29,13 +29,14 @@ final class UnwritableLivesTest {
             final Replicas replicas = node.totemic().replicas();
             LoneNode.get(ReplicatedMap.open(node.totemic(), "orders", MapSettings.of(String.class, String.class))
                     .put("key", "value"));
-            await(() -> !replicas.sickNodes().isEmpty());
-            assertThat(replicas.sickNodes()).containsExactly(new SickNode(NodeId.of(1), Symptom.REPLICA_NOT_STORED));
+            await(() -> !replicas.resources().registry().sickNodes().isEmpty());
+            assertThat(replicas.resources().registry().sickNodes())
+                    .containsExactly(new SickNode(NodeId.of(1), Symptom.REPLICA_NOT_STORED));
 
             Files.delete(obstacle);
             Files.deleteIfExists(obstacle.getParent());
 
-            await(() -> replicas.sickNodes().isEmpty());
+            await(() -> replicas.resources().registry().sickNodes().isEmpty());
             assertThat(directory.resolve("lives_1")).content().contains("orders");
         }
     }

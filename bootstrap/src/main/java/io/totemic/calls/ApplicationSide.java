@@ -8,6 +8,7 @@ import io.totemic.annotation.InternalApi;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 
 /** The actor system of an application, as its node sees it: a real one, or one in a simulation. */
 @InternalApi
@@ -21,4 +22,9 @@ public interface ApplicationSide {
      * system.
      */
     <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
+
+    /** The same, on another dispatcher if the actor system has several. */
+    default <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
+        return spawn(behavior, name);
+    }
 }

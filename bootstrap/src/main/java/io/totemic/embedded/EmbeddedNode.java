@@ -106,7 +106,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
     public boolean isReady() {
-        return !totemic.replicas().users().isLeaving() && totemic.replicas().areServing();
+        return !totemic.services().users().isLeaving() && totemic.replicas().areServing();
     }
 
     /** The whole API. */

@@ -35,7 +35,7 @@ final class Holders {
             final Function<ActorIdentity, M> wrap) {
         receipts = new Receipts(context, wrap);
         final ActorRef<M> self = context.getSelf();
-        user = node.replicas().users().add(() -> self.tell(leaving), () -> {});
+        user = node.services().users().add(() -> self.tell(leaving), () -> {});
     }
 
     void onGranted(final long number, final ActorRef<?> ownerOrNull) {

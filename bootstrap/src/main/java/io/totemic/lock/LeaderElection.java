@@ -59,7 +59,7 @@ public final class LeaderElection implements AutoCloseable {
     private LeaderElection(final TotemicNode totemic, final String name, final Listener listener) {
         this.totemic = totemic;
         locks = Locks.open(totemic, TABLE_PREFIX + Objects.requireNonNull(name, "name"));
-        candidate = new Candidate(locks, totemic.callbacks(), listener);
+        candidate = new Candidate(locks, totemic.services().callbacks(), listener);
         candidate.stand();
     }
 
@@ -106,7 +106,7 @@ public final class LeaderElection implements AutoCloseable {
     public CompletionStage<Optional<String>> leaderName() {
         return leader().thenCompose(leader -> leader.isEmpty()
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : totemic.settings().thenApply(settings -> settings.configured().stream()
+                : totemic.services().settings().thenApply(settings -> settings.configured().stream()
                         .filter(node -> node.nodeId().equals(leader.get()))
                         .map(node -> node.name().isEmpty() ? node.address() : node.name())
                         .findFirst()));

@@ -4,7 +4,6 @@
  */
 package io.totemic.lock;
 
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
@@ -53,6 +52,8 @@ import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.core.NewLife;
+import io.totemic.spi.ReplicaCommand;
+import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -118,7 +119,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final RingWatch<Command> watch;
     private final Absences absences;
     private final TableRoom room;
-    private final Replicas.Delay readiness;
+    private final ReplicaRegistry.Delay readiness;
     private Observation<TableState> observed;
     private View<TableState> view;
     private Caller.Tenure tenure;
@@ -148,8 +149,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         watch = new RingWatch<>(node, delay, timers, Watched::new);
         this.node = node;
         requests.onAgreeing();
-        room = new TableRoom(node.replicas().stateBudget(), LockTable.GROUP_PREFIX + name);
-        readiness = node.replicas().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
+        room = new TableRoom(node.services().budget(), LockTable.GROUP_PREFIX + name);
+        readiness = node.services().registry().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
         holders = new Holders(context, node, new Leaving(), Receipt::new);
         final ActorRef<Command> self = context.getSelf();
         absences = new Absences(() -> self.tell(new LockTable.StoodAside()));
@@ -179,7 +180,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onAnyMessage(this::onMessage)
                 .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
                 .onSignal(PostStop.class, signal -> {
-                    end(node.replicas().users().hasEnded() ? NodeUsers.ENDED : Locks.STOPPED);
+                    end(node.services().users().hasEnded() ? NodeUsers.ENDED : Locks.STOPPED);
                     List.copyOf(handles).forEach(calls -> calls.stop(refusal));
                     return this;
                 })
@@ -273,7 +274,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void onLifeCycle(final Command message) {
         if (message instanceof Attach attach) {
             handles.add(attach.calls());
-            attach.calls().shareMemory(node.replicas().stateBudget().calls());
+            attach.calls().shareMemory(node.services().budget().calls());
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
         } else if (message instanceof Leaving) {
             vacate(NodeUsers.ENDED);
@@ -285,7 +286,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                     new CloseDue(), NodeUsers.waitedFor(getContext().getSystem()));
         } else if (message instanceof CloseDue
                 && !isHandingOver
-                && !node.replicas().users().isLeaving()) {
+                && !node.services().users().isLeaving()) {
             // A node that leaves keeps such locks to its end.
             LOCK.warn("{}: locks pass on that were not released after the table was closed", name);
             handOver();
@@ -295,7 +296,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void handOver() {
         if (!isHandingOver) {
             isHandingOver = true;
-            final Replicas.Depart depart = new Replicas.Depart(new CompletableFuture<>());
+            final ReplicaCommand.Depart depart = new ReplicaCommand.Depart(new CompletableFuture<>());
             getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed());
             replica.tell(ReplicatedStateMachine.ofNode(depart));
         }
@@ -303,7 +304,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void onObserved(final Observation<TableState> observation) {
         if (view == null && observation.ended().isEmpty()) {
-            node.watchMember(observation.view().self(), () -> isMember.set(false));
+            node.services().watchMember(observation.view().self(), () -> isMember.set(false));
         }
         observed = observation;
         view = absences.viewOf(observation);
@@ -554,7 +555,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 key,
                 Reason.NOT_SERVING,
                 refusal.isEmpty()
-                        ? node.replicas()
+                        ? node.services()
+                                .registry()
                                 .reasonOf(LockTable.GROUP_PREFIX + name)
                                 .or(watch::delayOfLease)
                                 .orElse("the ring has not confirmed the request in time")

@@ -71,9 +71,10 @@ public final class Locks implements AutoCloseable {
     /** The same on any node, such as one of the test kit. */
     public static Locks open(final TotemicNode totemic, final String name) {
         final Runnable onClose =
-                totemic.replicas().expect(LockTable.GROUP_PREFIX + Objects.requireNonNull(name, "name"));
+                totemic.services().registry().expect(LockTable.GROUP_PREFIX + Objects.requireNonNull(name, "name"));
         return new Locks(
-                totemic.spawn(LockTable.create(totemic, name), "totemic-locks", ReplicaDispatcher.PROPS), onClose);
+                totemic.services().spawn(LockTable.create(totemic, name), "totemic-locks", ReplicaDispatcher.PROPS),
+                onClose);
     }
 
     /** What became of a request for a lock. */

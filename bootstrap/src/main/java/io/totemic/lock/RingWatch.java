@@ -290,7 +290,7 @@ final class RingWatch<M> {
     }
 
     private void awaitPast() {
-        if (!hasSeenOthers && node.replicas().primaryRule().votes().keySet().equals(Set.of(node.self()))) {
+        if (!hasSeenOthers && node.services().primaryRule().votes().keySet().equals(Set.of(node.self()))) {
             // The only node of a cluster has nobody to wait for.
             absentees.onPastWaited();
         } else {

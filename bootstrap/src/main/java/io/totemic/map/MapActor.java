@@ -4,7 +4,6 @@
  */
 package io.totemic.map;
 
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
@@ -54,6 +53,8 @@ import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.ReplicaCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +83,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private final TimerScheduler<Command<K, V>> timers;
-    private final Replicas replicas;
+    private final NodeServices services;
     private final EntryCodec<K, V> codec;
     private final Duration timeout;
 
@@ -120,8 +121,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         super(context);
         this.timers = timers;
         this.codec = codec;
-        replicas = node.replicas();
-        limit = new MapLimit(replicas.stateBudget(), ReplicatedMap.GROUP_PREFIX + name, settings.limitBytes());
+        services = node.services();
+        limit = new MapLimit(services.budget(), ReplicatedMap.GROUP_PREFIX + name, settings.limitBytes());
 
         replica = new Repeater<>(
                 context,
@@ -171,7 +172,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                     }
                 })
                 .onSignal(PostStop.class, signal -> {
-                    end(replicas.users().hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
+                    end(services.users().hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
                     watchers.flush();
                     handles.forEach(handle -> handle.pending().stop(ended));
                     return this;
@@ -227,7 +228,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof Attach<K, V> attach) {
             handles.add(attach.handle());
             attach.handle().onAttached(codec, timeout, Callbacks.of(getContext().getSystem()), answers);
-            attach.handle().pending().shareMemory(replicas.stateBudget().calls());
+            attach.handle().pending().shareMemory(services.budget().calls());
             attach.handle().show(latest.map());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
@@ -242,7 +243,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             remembered.onDue();
         } else if (message instanceof Close<K, V> && stage == Stage.OPEN) {
             stage = Stage.DRAINING;
-            replicas.onClosing(getContext().getSelf().path());
+            services.registry().onClosing(getContext().getSelf().path());
             timers.startSingleTimer(new Drained<>(), DRAINED_WITHIN);
         } else if (message instanceof Destroy<K, V> destroy) {
             destruction.add(destroy.call());
@@ -340,9 +341,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private void handOver() {
         stage = Stage.HANDING_OVER;
         // The replica may have started only after the map was closed.
-        replicas.onClosing(getContext().getSelf().path());
+        services.registry().onClosing(getContext().getSelf().path());
         end(MapCalls.CLOSED);
-        final Replicas.Depart depart = new Replicas.Depart(new CompletableFuture<>());
+        final ReplicaCommand.Depart depart = new ReplicaCommand.Depart(new CompletableFuture<>());
         getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed<>());
         replica.tell(depart);
     }

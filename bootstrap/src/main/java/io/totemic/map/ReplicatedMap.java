@@ -4,7 +4,6 @@
  */
 package io.totemic.map;
 
-import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -20,6 +19,7 @@ import io.totemic.replicated.Patience;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -232,17 +232,19 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
             final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
         final EntryCodec<K, V> codec = settings.codec(totemic);
         final String group = GROUP_PREFIX + Objects.requireNonNull(name, "name");
-        final Replicas replicas = totemic.replicas();
+        final NodeServices services = totemic.services();
         final Supplier<ReplicatedMap<K, V>> opener = () -> {
-            final Runnable unexpect = replicas.expect(group);
-            final ActorRef<Command<K, V>> actor =
-                    totemic.spawn(create(totemic, name, settings, codec), "totemic-map", ReplicaDispatcher.PROPS);
+            final Runnable unexpect = services.registry().expect(group);
+            final ActorRef<Command<K, V>> actor = totemic.services()
+                    .spawn(create(totemic, name, settings, codec), "totemic-map", ReplicaDispatcher.PROPS);
             return new ReplicatedMap<>(actor, codec, settings.patience(), () -> {
-                replicas.onClosing(actor.path());
+                services.registry().onClosing(actor.path());
                 unexpect.run();
             });
         };
-        return settings.isDurable() ? replicas.openers().open(group, opener, ReplicatedMap::isClosed) : opener.get();
+        return settings.isDurable()
+                ? services.resources().openers().open(group, opener, ReplicatedMap::isClosed)
+                : opener.get();
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */

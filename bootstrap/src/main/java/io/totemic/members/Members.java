@@ -153,7 +153,7 @@ public final class Members implements AutoCloseable {
 
     /** The same on any node, such as one of the test kit. */
     public static Members open(final TotemicNode totemic, final Map<String, String> attributes) {
-        return of(totemic.spawn(create(totemic, attributes), GROUP));
+        return of(totemic.services().spawn(create(totemic, attributes), GROUP));
     }
 
     /** The same as an actor. Spawn one on each node. */

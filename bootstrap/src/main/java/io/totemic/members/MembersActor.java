@@ -76,7 +76,7 @@ final class MembersActor extends AbstractBehavior<Command> {
         receipts = new Receipts(context, Receipt::new);
         subscribers = Subscribers.ofStates(receipts);
         final ActorRef<Command> own = context.getSelf();
-        user = node.replicas().users().onEnd(() -> own.tell(new Ended(NodeUsers.ENDED)));
+        user = node.services().users().onEnd(() -> own.tell(new Ended(NodeUsers.ENDED)));
         context.pipeToSelf(node.view(), (view, failure) -> {
             if (failure != null) {
                 return new Ended("the node has not started: " + failure.getMessage());

@@ -72,7 +72,7 @@ final class BudgetGroup {
             if (group != null && hasConfiguration && !isSending && !isOver) {
                 budget.takeAnnouncement().ifPresent(message -> {
                     isSending = true;
-                    group.multicastOnCredit(List.of(message), this::onSent);
+                    group.port().multicastOnCredit(List.of(message), this::onSent);
                 });
             }
         }

@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.totemic.log.NodeLoggers;
+import io.totemic.settings.ClaimedCapabilities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

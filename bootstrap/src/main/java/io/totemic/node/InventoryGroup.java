@@ -65,7 +65,7 @@ public final class InventoryGroup {
     private InventoryGroup(final TotemicNode node, final Executor atDeadline) {
         this.node = node;
         this.atDeadline = atDeadline;
-        files = node.replicas().files();
+        files = node.services().resources().files();
     }
 
     /**
@@ -75,7 +75,7 @@ public final class InventoryGroup {
      */
     public static void attach(final TotemicNode node, final Executor atDeadline) {
         final InventoryGroup inventory = new InventoryGroup(node, atDeadline);
-        node.replicas().inventory(inventory::ask);
+        node.services().resources().inventory(inventory::ask);
         inventory.files.whenUsed().thenRun(inventory::join);
         inventory.files.names().whenComplete((names, failure) -> {
             if (failure != null || !names.isEmpty()) {
@@ -126,7 +126,7 @@ public final class InventoryGroup {
     }
 
     private void send(final InventoryMessage message) {
-        group.thenAccept(joined -> joined.multicastOnCredit(List.of(message.encode()), () -> {}));
+        group.thenAccept(joined -> joined.port().multicastOnCredit(List.of(message.encode()), () -> {}));
     }
 
     private synchronized void onEvents(final List<MemberEvent> events) {

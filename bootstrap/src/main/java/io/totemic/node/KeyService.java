@@ -9,6 +9,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.protocol.message.Nonce;
+import io.totemic.settings.NodeSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.core.ServiceEvent;

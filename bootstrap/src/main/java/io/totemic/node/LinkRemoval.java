@@ -6,6 +6,7 @@ package io.totemic.node;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.NodeId;
+import io.totemic.settings.NodeSettings;
 import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.LinkStatus;

@@ -57,7 +57,7 @@ final class MemberAdapter<T> extends AbstractBehavior<Object> {
     public Receive<Object> createReceive() {
         return newReceiveBuilder()
                 .onMessage(MemberEvent.class, event -> {
-                    listener.tell(EventReader.read(event, codec));
+                    listener.tell(GroupEvent.of(event, codec));
                     takenBytes += ByteGroup.windowBytesOf(event);
                     acknowledge();
                     return this;

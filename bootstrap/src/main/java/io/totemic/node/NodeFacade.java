@@ -16,9 +16,8 @@ import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ApplicationSide;
-import io.totemic.calls.Callbacks;
+import io.totemic.calls.NodeFutures;
 import io.totemic.calls.NodeUsers;
-import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.log.NodeLoggers;
@@ -28,9 +27,9 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.quorum.VoteQuorum;
-import io.totemic.totem.link.LinkState;
-import io.totemic.totem.reload.Reloading;
-import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.spi.GroupPort;
+import io.totemic.spi.NodeResources;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -40,16 +39,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import scala.concurrent.ExecutionContext;
 
-/**
- * Sends requests to the protocol actors of one node, wherever they run. Only this class knows which actor answers what.
- */
+/** Passes the requests of applications to the protocol actors of one node, real or simulated. */
 @InternalApi
 public final class NodeFacade implements TotemicNode {
 
@@ -60,18 +56,10 @@ public final class NodeFacade implements TotemicNode {
     private final Replicas replicas;
     private CompletionStage<Done> leaving;
     private final QuorumFacade quorum;
-    private volatile Supplier<LinkState> links;
     private final Keys keys;
     private final NodeRequests requests;
-
-    /** For a node that persists nothing of its replicas. */
-    public NodeFacade(
-            final Supplier<NodeId> self,
-            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
-            final CompletableFuture<Done> terminated,
-            final ApplicationSide application) {
-        this(self, protocolActors, terminated, application, new Replicas());
-    }
+    private final NodeFutures futures;
+    private final ServicesFacade services;
 
     /**
      * For the protocol actors with which {@code protocolActors} will be completed.
@@ -80,34 +68,30 @@ public final class NodeFacade implements TotemicNode {
      * @param protocolActors completed when the node has started
      * @param terminated completed when the node has terminated
      * @param application the actor system of the node's users
-     * @param replicas the replicas on the node
      */
     public NodeFacade(
             final Supplier<NodeId> self,
             final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
             final CompletableFuture<Done> terminated,
             final ApplicationSide application,
-            final Replicas replicas) {
+            final NodeResources resources) {
         this.application = application;
-        this.replicas = replicas;
+        replicas = new Replicas(resources);
         this.self = self;
         this.protocolActors = protocolActors;
         this.terminated = terminated;
-        requests = new NodeRequests(protocolActors, application, replicas.users());
+        futures = new NodeFutures(application, resources.users());
+        requests = new NodeRequests(protocolActors, futures);
         quorum = new QuorumFacade(self, protocolActors, requests);
+        services = new ServicesFacade(protocolActors, requests, quorum, application, resources);
         keys = new KeysFacade(protocolActors, requests);
         final CompletionStage<NodeGuardian.ProtocolActors> start = protocolActors;
         start.thenCompose(started -> {
-                    replicas.users().onEnd(() -> started.sends().close(requests::callBack));
+                    services.users().onEnd(() -> started.sends().close(futures::callBack));
                     return terminated;
                 })
-                .whenComplete((done, failure) -> replicas.users().end());
-        replicas.onMissing(this::readmit);
-        replicas.stateBudget().onNews(new BudgetGroup(this, replicas.stateBudget())::update);
-        replicas.onRingWanted(ring -> protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring)));
-        replicas.timeLimit(
-                () -> hasStarted() ? protocolActors.getNow(null).replicaLimit().get() : Duration.ZERO);
-        replicas.primaryRule(() -> protocolActors.getNow(null).lease().primaryRule());
+                .whenComplete((done, failure) -> services.users().end());
+        resources.budget().onNews(new BudgetGroup(this, resources.budget())::update);
     }
 
     @Override
@@ -118,7 +102,7 @@ public final class NodeFacade implements TotemicNode {
     @Override
     public <T> CompletionStage<Group<T>> join(
             final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
-        return TypedMembership.join(this, application, group, codec, listener);
+        return TypedMembership.join(this, group, codec, listener, UnaryOperator.identity());
     }
 
     @Override
@@ -180,23 +164,9 @@ public final class NodeFacade implements TotemicNode {
                 request(send)
                         .thenCombine(
                                 protocolActors,
-                                (member, started) -> new ByteGroup(group, member, started.sends(), requests)),
+                                (member, started) ->
+                                        new ByteGroup(group, new GroupPort(member, started.sends(), futures))),
                 ByteGroup::leave);
-    }
-
-    @Override
-    public void watchMember(final GroupMember member, final Runnable action) {
-        protocolActors.getNow(null).cpg().tell(new Cpg.WatchMember(member, action));
-    }
-
-    @Override
-    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
-        return application.spawn(behavior, name);
-    }
-
-    @Override
-    public Executor callbacks() {
-        return Callbacks.of(application.system());
     }
 
     @Override
@@ -220,59 +190,12 @@ public final class NodeFacade implements TotemicNode {
     }
 
     @Override
-    @InternalApi
-    public CompletionStage<ReloadResult> reload() {
-        return reload("");
+    public NodeServices services() {
+        return services;
     }
 
-    /** Makes all members change to {@code proposal}, or reload their files if it is empty. */
-    CompletionStage<ReloadResult> reload(final String proposal) {
-        return request((started, result) -> started.reloads()
-                .tell(new Reloading.Reload(
-                        proposal,
-                        application.spawn(
-                                Behaviors.receiveMessage(answer -> {
-                                    result.complete(answer);
-                                    return Behaviors.stopped();
-                                }),
-                                "totemic-reload-question"))));
-    }
-
-    /** This node has changed its settings without the others. */
-    void forgetReloads() {
-        if (hasStarted()) {
-            protocolActors.getNow(null).reloads().tell(new Reloading.ChangedAlone());
-        }
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<NodeSettings> settings() {
-        return request((started, settings) -> started.guardian().tell(new NodeGuardian.GetSettings(settings)));
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<Done> reconfigure(final ClusterConfig next) {
-        return request((started, changed) -> started.guardian().tell(new NodeGuardian.Reconfigure(next, changed)));
-    }
-
-    @Override
-    @InternalApi
-    public CompletionStage<String> refusalOf(final ClusterConfig next) {
-        final Supplier<LinkState> state = links;
-        return state == null
-                ? quorum.refusalOf(next)
-                : quorum.refusalOf(next)
-                        .thenCombine(
-                                settings(),
-                                (refusal, running) ->
-                                        refusal.isEmpty() ? LinkRemoval.refusal(running, next, state.get()) : refusal);
-    }
-
-    /** Has {@link #refusalOf} consider the state of the links. */
-    void watchLinks(final Supplier<LinkState> state) {
-        links = state;
+    ServicesFacade ownServices() {
+        return services;
     }
 
     @Override
@@ -300,17 +223,7 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     public boolean hasEnded(final NodeId node) {
-        return hasStarted() && protocolActors.getNow(null).ended().contains(node);
-    }
-
-    private boolean hasStarted() {
-        return protocolActors.isDone() && !protocolActors.isCompletedExceptionally();
-    }
-
-    private void readmit() {
-        if (hasStarted()) {
-            protocolActors.getNow(null).guardian().tell(new NodeGuardian.Readmit());
-        }
+        return services.hasStarted() && protocolActors.getNow(null).ended().contains(node);
     }
 
     @Override
@@ -322,7 +235,7 @@ public final class NodeFacade implements TotemicNode {
     public synchronized CompletionStage<Done> leave() {
         if (protocolActors.isCompletedExceptionally()
                 || terminated.isDone()
-                || replicas.users().hasEnded()) {
+                || services.users().hasEnded()) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         if (leaving == null) {
@@ -330,13 +243,15 @@ public final class NodeFacade implements TotemicNode {
             // On the thread of the scheduler: what keeps the users from stopping may block their dispatcher too.
             system.scheduler()
                     .scheduleOnce(
-                            NodeUsers.waitedFor(system), replicas.users()::giveUp, ExecutionContext.parasitic$.MODULE$);
-            leaving = replicas.handOver()
+                            NodeUsers.waitedFor(system), services.users()::giveUp, ExecutionContext.parasitic$.MODULE$);
+            leaving = services.users()
+                    .leave()
+                    .thenCompose(idle -> services.registry().handOver())
                     .thenCompose(gone -> protocolActors)
                     .thenCompose(this::stop)
                     .thenApply(done -> {
                         // Before the caller continues, so that its next call is refused.
-                        replicas.users().end();
+                        services.users().end();
                         return done;
                     });
         }
@@ -345,22 +260,22 @@ public final class NodeFacade implements TotemicNode {
     }
 
     private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {
-        final CompletableFuture<Done> left = requests.doneAtEnd();
-        if (replicas.users().isLeftInUse()) {
+        final CompletableFuture<Done> left = futures.doneAtEnd();
+        if (services.users().isLeftInUse()) {
             NodeLoggers.get("totemic.LOCK")
                     .warn("A lock is still held, or a singleton or leader has not stopped: the node ends without"
                             + " notice, and the others take over when its process has ended or after their timeouts");
         }
         // After a LEAVE the others would take over at once.
         started.guardian()
-                .tell(replicas.users().isLeftInUse() ? new NodeGuardian.Abandon(left) : new NodeGuardian.Leave(left));
+                .tell(services.users().isLeftInUse() ? new NodeGuardian.Abandon(left) : new NodeGuardian.Leave(left));
         return left;
     }
 
     @Override
     public CompletionStage<Done> whenTerminated() {
         // Callbacks of a future run last to first, and one of the caller must not hold up the end of all other calls.
-        return terminated.minimalCompletionStage().whenComplete((done, failure) -> replicas.users()
+        return terminated.minimalCompletionStage().whenComplete((done, failure) -> services.users()
                 .end());
     }
 

@@ -29,6 +29,7 @@ import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.VoteQuorumActor;
 import io.totemic.quorum.lease.LeaseCommand;
 import io.totemic.quorum.lease.LeaseEnvironment;
+import io.totemic.settings.NodeSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.RetransmitTrackerActor;

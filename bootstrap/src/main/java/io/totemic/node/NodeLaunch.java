@@ -4,8 +4,7 @@
  */
 package io.totemic.node;
 
-import io.totemic.NodeProbe;
-import io.totemic.Replicas;
+import io.totemic.Instrumentation;
 import io.totemic.TotemicSettings;
 import io.totemic.aeron.AeronLinkSettings;
 import io.totemic.aeron.AeronTransport;
@@ -13,12 +12,14 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
-import io.totemic.journal.ProbePair;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.settings.LinkSettings;
+import io.totemic.settings.NodeSettings;
+import io.totemic.spi.NodeResources;
 import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StoredState;
 import io.totemic.totem.keys.FileKeyStore;
@@ -26,7 +27,6 @@ import io.totemic.totem.link.Links;
 import io.totemic.totem.link.Transport;
 import io.totemic.totem.loop.RingLoop;
 import io.totemic.totem.loop.RingLoopDispatcher;
-import io.totemic.totem.reload.ConfigurationFile;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +34,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -47,23 +46,19 @@ record NodeLaunch(
         ActorSystem<?> system,
         CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
         CompletableFuture<Done> terminated,
-        Replicas replicas,
+        NodeResources resources,
         NodeJournal journal,
         Executor callbacks) {
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     /** Blocks. */
-    void open(
-            final TotemicSettings totemic,
-            final UnaryOperator<Links> around,
-            final NodeProbe probe,
-            final ConfigurationFile file,
-            final Executor blocking) {
+    void open(final TotemicSettings totemic, final Instrumentation instrumentation, final Executor blocking) {
         final ClusterConfig config = totemic.cluster();
         final NodeId self = totemic.self();
         TotemSettingsLog.log(config.totem());
         JvmFlags.adviseOnCounters();
-        replicas.stateBudget()
+        resources
+                .budget()
                 .configure(system.settings().config(), Runtime.getRuntime().maxMemory());
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
@@ -78,7 +73,7 @@ record NodeLaunch(
                 keyStore);
         // Reads from the kernel's generator, which does not block.
         final SecureRandom secure = new SecureRandom();
-        final Transport transport = new AeronTransport(linkSettings, around, secure::nextLong);
+        final Transport transport = new AeronTransport(linkSettings, instrumentation.around(), secure::nextLong);
         final StoredState stored = openState(config, self, transport.links(), blocking);
         final RingLoop loop = RingLoop.of(system);
         final Props onLoop = DispatcherSelector.fromConfig(RingLoopDispatcher.PATH);
@@ -92,7 +87,7 @@ record NodeLaunch(
                 stored.rosters(),
                 stored.promises(),
                 keyStore,
-                file,
+                instrumentation.file(),
                 new SplittableRandom()::nextLong,
                 secure::nextLong,
                 duty -> loop.attach(duty, duty::onFailure),
@@ -100,7 +95,7 @@ record NodeLaunch(
                 loop::detach,
                 onLoop,
                 loop.atEndOfTurn(callbacks),
-                new ProbePair(probe, new JournalProbe(journal)),
+                new ProbePair(instrumentation.probe(), new JournalProbe(journal)),
                 LeaseTerm.Observer.NONE);
         final CompletionStage<Done> ended = terminated;
         ended.whenComplete((done, failure) -> {
@@ -120,7 +115,7 @@ record NodeLaunch(
             final CompletionStage<Done> ended = terminated;
             ended.whenComplete((done, failure) -> directory.close());
             system.classicSystem().registerOnTermination(directory::close);
-            replicas.open(config, directory, blocking);
+            resources.open(config, directory, blocking);
             return directory.stored();
         } catch (final RuntimeException unusable) {
             links.close();
@@ -137,7 +132,7 @@ record NodeLaunch(
             // may whatever the node's users were doing: only the end of the process ends that.
             final CompletionStage<Done> left = terminated;
             left.thenRun(() -> {
-                if (!replicas.users().isLeftInUse()) {
+                if (!resources.users().isLeftInUse()) {
                     dismiss.run();
                 }
             });

@@ -6,23 +6,25 @@ package io.totemic.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.Group;
+import io.totemic.GroupEvent;
+import io.totemic.Instrumentation;
+import io.totemic.NodeLifecycle;
 import io.totemic.NodeProbe;
-import io.totemic.Replicas;
-import io.totemic.Totemic;
+import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.TotemicSettings;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.Callbacks;
-import io.totemic.config.ClusterConfig;
 import io.totemic.discovery.DiscoveryActor;
 import io.totemic.discovery.DiscoverySettings;
-import io.totemic.journal.NodeJournal;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.totem.link.Links;
+import io.totemic.spi.NodeResources;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.util.List;
@@ -31,19 +33,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 
 /** Starts the node of an actor system once: from settings, or when DNS lists enough nodes. Safe from any thread. */
 @InternalApi
-public final class NodeStarter {
+public final class NodeStarter implements NodeLifecycle {
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
     /**
@@ -60,18 +64,27 @@ public final class NodeStarter {
     private static final String CLIENT_BUDGET = "totemic.clients.budget";
     private static final String STARTED_BEFORE = "the node can be started only once";
 
+    private record SystemSide(ActorSystem<?> system, AtomicInteger spawned) implements ApplicationSide {
+        @Override
+        public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
+            return spawn(behavior, name, Props.empty());
+        }
+
+        @Override
+        public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
+            return system.systemActorOf(behavior, name + "-" + spawned.incrementAndGet(), props);
+        }
+    }
+
     private final ActorSystem<?> system;
     private final Executor callbacks;
     private final boolean isGiven;
-    private final CompletableFuture<ClusterConfig> startedWith = new CompletableFuture<>();
     private final AtomicReference<NodeId> startedAs;
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final CompletableFuture<Done> terminated;
-    private final Replicas replicas;
-    private final NodeJournal journal = new NodeJournal();
+    private final NodeResources resources;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
     private final NodeFacade node;
-    private final ApplicationSide side;
     private volatile NodeProbe memberProbe = NodeProbe.NONE;
 
     /** Null until the node is started, and for a node with a configuration file. */
@@ -80,51 +93,50 @@ public final class NodeStarter {
     /** Null if the nodes are not in DNS. */
     private final AtomicReference<ActorRef<DiscoveryActor.Command>> discovery = new AtomicReference<>();
 
+    /** For a node that this object is to start. */
+    public NodeStarter(final ActorSystem<?> system) {
+        this(system, null, new CompletableFuture<>(), new CompletableFuture<>(), new NodeResources());
+    }
+
     /** {@code given} is the id of a node that is already running; null if this object is to start one. */
     public NodeStarter(
-            final ApplicationSide side,
+            final ActorSystem<?> system,
             final NodeId given,
             final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
             final CompletableFuture<Done> terminated,
-            final Replicas replicas) {
-        this.side = side;
-        system = side.system();
-        this.replicas = replicas;
+            final NodeResources resources) {
+        this.system = system;
+        this.resources = resources;
         this.protocolActors = protocolActors;
         this.terminated = terminated;
         isGiven = given != null;
         startedAs = new AtomicReference<>(given);
         callbacks = Callbacks.of(system);
-        node = new NodeFacade(this::self, protocolActors, terminated, side, replicas);
-        node.watchLinks(journal.host()::links);
+        node = new NodeFacade(
+                this::self, protocolActors, terminated, new SystemSide(system, new AtomicInteger()), resources);
         final Config config = system.settings().config();
         if (config.hasPath(CLIENT_BUDGET)) {
-            journal.host().limitClients(config.getBytes(CLIENT_BUDGET));
+            node.services().journal().host().limitClients(config.getBytes(CLIENT_BUDGET));
         }
         if (!isGiven) {
             // For replicas that are opened before the start has read the settings.
-            replicas.stateBudget().limitByHeap(Runtime.getRuntime().maxMemory());
+            resources.budget().limitByHeap(Runtime.getRuntime().maxMemory());
             InventoryGroup.attach(node, task -> system.scheduler()
                     .scheduleOnce(InventoryGroup.PATIENCE, task, system.executionContext()));
             // Requests wait for a start that may never come.
             system.getWhenTerminated().whenComplete((done, failure) -> {
                 protocolActors.completeExceptionally(new IllegalStateException("the actor system has terminated"));
-                replicas.users().end();
+                resources.users().end();
             });
         }
     }
 
-    /** The node, whose requests wait for the start. */
+    @Override
     public TotemicNode node() {
         return node;
     }
 
-    /** What happens on the node. */
-    public NodeJournal journal() {
-        return journal;
-    }
-
-    /** See {@link Totemic#start()}. */
+    @Override
     public CompletionStage<Done> start() {
         if (isGiven) {
             return protocolActors.thenApply(started -> Done.getInstance());
@@ -161,7 +173,7 @@ public final class NodeStarter {
 
     private CompletionStage<Done> discover(final DiscoverySettings dns, final DiscoveredCluster cluster) {
         final ActorRef<DiscoveryActor.Command> actor =
-                side.spawn(DiscoveryActor.create(dns, cluster), "totemic-discovery");
+                node.services().spawn(DiscoveryActor.create(dns, cluster), "totemic-discovery");
         if (startedAs.get() != null || !discovery.compareAndSet(null, actor)) {
             actor.tell(new DiscoveryActor.Stop());
             return CompletableFuture.failedFuture(new IllegalStateException(STARTED_BEFORE));
@@ -171,37 +183,33 @@ public final class NodeStarter {
         return whenStarted();
     }
 
-    /** Starts with settings that come from these sections, which may be empty. */
-    public CompletionStage<Done> start(final TotemicSettings settings, final Config cluster) {
-        settings.cluster().notices().forEach(notice -> TOTEM.warn("{}", notice));
-        return startInstrumented(
-                settings,
-                links -> links,
-                NodeProbe.NONE,
-                isGiven ? ConfigurationFile.NONE : new RunningSettings(node, settings.cluster(), cluster, blocking()));
+    @Override
+    public CompletionStage<Done> start(final TotemicSettings settings) {
+        return start(settings, ConfigFactory.empty());
     }
 
-    /**
-     * Starts the node with a wrapper around its links, which may observe or disturb what they carry, and with a probe.
-     *
-     * @param around returns the links that the node will use, given the real ones; called once, by a thread that may
-     *     block
-     * @param file what the node reloads
-     */
-    public CompletionStage<Done> startInstrumented(
-            final TotemicSettings settings,
-            final UnaryOperator<Links> around,
-            final NodeProbe probe,
-            final ConfigurationFile file) {
+    /** Starts with settings that come from these sections, which may be empty. */
+    private CompletionStage<Done> start(final TotemicSettings settings, final Config cluster) {
+        settings.cluster().notices().forEach(notice -> TOTEM.warn("{}", notice));
+        return start(
+                settings,
+                Instrumentation.NONE.withFile(
+                        isGiven
+                                ? ConfigurationFile.NONE
+                                : new RunningSettings(node, settings.cluster(), cluster, blocking())));
+    }
+
+    @Override
+    public CompletionStage<Done> start(final TotemicSettings settings, final Instrumentation instrumentation) {
         if (isGiven) {
             return protocolActors.thenApply(started -> Done.getInstance());
         }
         if (!startedAs.compareAndSet(null, settings.self())) {
             return CompletableFuture.failedFuture(new IllegalStateException(STARTED_BEFORE));
         }
-        memberProbe = probe;
-        startedWith.complete(settings.cluster());
-        running = file instanceof RunningSettings changeable ? changeable : null;
+        memberProbe = instrumentation.probe();
+        node.ownServices().onStart(settings.cluster());
+        running = instrumentation.file() instanceof RunningSettings changeable ? changeable : null;
         LEAVING_PHASES.forEach(phase -> CoordinatedShutdown.get(system).addTask(phase, "totemic-leave", this::leave));
         final Executor blocking = blocking();
         blocking.execute(() -> {
@@ -211,8 +219,14 @@ public final class NodeStarter {
                 libraries.check();
                 libraries.advise();
                 JvmFlags.check();
-                new NodeLaunch(system, protocolActors, terminated, replicas, journal, callbacks)
-                        .open(settings, around, probe, file, blocking);
+                new NodeLaunch(
+                                system,
+                                protocolActors,
+                                terminated,
+                                resources,
+                                node.services().journal(),
+                                callbacks)
+                        .open(settings, instrumentation, blocking);
             } catch (final RuntimeException | Error e) {
                 final Throwable failure = e instanceof NoClassDefFoundError || e instanceof IncompatibleClassChangeError
                         ? Libraries.present().explain((LinkageError) e)
@@ -235,18 +249,12 @@ public final class NodeStarter {
         return system.dispatchers().lookup(DispatcherSelector.blocking());
     }
 
-    /** See {@link Totemic#startedWith}. */
-    public CompletionStage<ClusterConfig> startedWith() {
-        return startedWith.minimalCompletionStage();
-    }
-
-    /** Whether the node runs. */
+    @Override
     public boolean isStarted() {
         return protocolActors.isDone() && !protocolActors.isCompletedExceptionally() && !terminated.isDone();
     }
 
-    /** See {@link Totemic#self}. */
-    public NodeId self() {
+    private NodeId self() {
         final NodeId self = startedAs.get();
         if (self == null) {
             throw new IllegalStateException("the node is not started");
@@ -255,6 +263,7 @@ public final class NodeStarter {
     }
 
     /** Also ends a wait for DNS. */
+    @Override
     public CompletionStage<Done> leave() {
         if (startedAs.get() != null) {
             return node.leave();
@@ -266,7 +275,7 @@ public final class NodeStarter {
         return CompletableFuture.completedFuture(Done.getInstance());
     }
 
-    /** See {@link Totemic#reload(Config)}. */
+    @Override
     public CompletionStage<ReloadResult> reload(final Config config) {
         final RunningSettings changeable = running;
         if (changeable != null) {
@@ -278,20 +287,7 @@ public final class NodeStarter {
                 : changeable.reload(config);
     }
 
-    /** See {@link TotemicNode#refusalOf}; also tries a new address of this node. */
-    public CompletionStage<String> refusalOf(final ClusterConfig next) {
-        return node.refusalOf(next)
-                .thenCombineAsync(
-                        node.settings(),
-                        (refusal, settings) -> refusal.isEmpty()
-                                ? settings.addressRefusal(next, journal.host().links())
-                                        .map(reason -> "node " + self() + " " + reason)
-                                        .orElse("")
-                                : refusal,
-                        blocking());
-    }
-
-    /** The listener, behind the probe if that observes this group. */
+    @Override
     public MemberListener watched(final String group, final MemberListener listener) {
         return memberProbe
                 .member(group)
@@ -302,13 +298,17 @@ public final class NodeStarter {
                 .orElse(listener);
     }
 
-    /**
-     * The listener itself, or, if the probe observes this group, an actor that passes each event to the probe first.
-     */
+    @Override
     public ActorRef<MemberEvent> watched(final String group, final ActorRef<MemberEvent> listener) {
         return memberProbe
                 .member(group)
-                .map(probe -> side.spawn(WatchedListener.create(listener, probe), "totemic-watched"))
+                .map(probe -> node.services().spawn(WatchedListener.create(listener, probe), "totemic-watched"))
                 .orElse(listener);
+    }
+
+    @Override
+    public <T> CompletionStage<Group<T>> join(
+            final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
+        return TypedMembership.join(node, group, codec, listener, events -> watched(group, events));
     }
 }

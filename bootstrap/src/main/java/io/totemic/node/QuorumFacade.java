@@ -14,6 +14,7 @@ import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteChange;
+import io.totemic.settings.NodeSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -54,13 +55,7 @@ final class QuorumFacade implements Quorum {
         return tell(new VoteQuorum.Subscribe(Objects.requireNonNull(subscriber, "subscriber")));
     }
 
-    @Override
-    public CompletionStage<Done> subscribeToRosters(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
-        return tell(new VoteQuorum.SubscribeToRosters(subscriber));
-    }
-
-    @Override
-    public CompletionStage<Done> tell(final VoteQuorum.Command command) {
+    CompletionStage<Done> tell(final VoteQuorum.Command command) {
         return protocolActors.thenApply(started -> {
             started.votequorum().tell(command);
             return Done.getInstance();
@@ -120,8 +115,7 @@ final class QuorumFacade implements Quorum {
                 .thenApply(VoteQuorum.Forecast::parts);
     }
 
-    @Override
-    public <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
+    <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
         return requests.ask("totemic-quorum-question", (started, asker) -> started.votequorum()
                 .tell(question.apply(asker)));
     }

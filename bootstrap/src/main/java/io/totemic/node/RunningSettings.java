@@ -105,7 +105,7 @@ final class RunningSettings implements ConfigurationFile {
 
     /** Proposes these sections to all members. */
     CompletionStage<ReloadResult> propose(final Config sections) {
-        return node.reload(SharedSections.encode(sections));
+        return node.ownServices().reload(SharedSections.encode(sections));
     }
 
     private CompletionStage<ReloadResult> refused(final List<String> reasons) {
@@ -192,7 +192,8 @@ final class RunningSettings implements ConfigurationFile {
         }
         final Reading ready = new Reading.Ready(() -> apply(next), edition.sharedText(), next.isChanged());
         return next.isChanged()
-                ? node.refusalOf(edition.config())
+                ? node.ownServices()
+                        .refusalByRing(edition.config())
                         .thenApply(refusal -> refusal.isEmpty() ? ready : new Reading.Refused(refusal))
                 : CompletableFuture.completedFuture(ready);
     }
@@ -221,14 +222,14 @@ final class RunningSettings implements ConfigurationFile {
             if (running.equals(expected)) {
                 isAgreed = false;
                 change(next);
-                node.forgetReloads();
+                node.ownServices().forgetReloads();
             }
         }
     }
 
     private void change(final ClusterConfig next) {
         running = next;
-        node.reconfigure(next).whenComplete((done, failure) -> {
+        node.ownServices().reconfigure(next).whenComplete((done, failure) -> {
             if (failure != null) {
                 CFG.error("The configuration was not applied: {}", failure.getMessage());
             }

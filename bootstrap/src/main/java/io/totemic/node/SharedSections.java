@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
 import io.totemic.config.ConfigEdition;
+import io.totemic.settings.CorosyncText;
 import java.util.List;
 
 /**

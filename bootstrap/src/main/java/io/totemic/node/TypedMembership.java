@@ -8,30 +8,29 @@ import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
-import io.totemic.annotation.InternalApi;
-import io.totemic.calls.ApplicationSide;
 import io.totemic.protocol.group.MemberEvent;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Joins groups on behalf of listeners that receive typed messages instead of bytes. */
-@InternalApi
-public final class TypedMembership {
+final class TypedMembership {
 
     private TypedMembership() {}
 
-    public static <T> CompletionStage<Group<T>> join(
+    /** {@code watched} may put an observer before the actor that receives the bytes. */
+    static <T> CompletionStage<Group<T>> join(
             final TotemicNode node,
-            final ApplicationSide application,
             final String group,
             final PayloadCodec<T> codec,
-            final ActorRef<GroupEvent<T>> listener) {
+            final ActorRef<GroupEvent<T>> listener,
+            final UnaryOperator<ActorRef<MemberEvent>> watched) {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(codec, "codec");
         Objects.requireNonNull(listener, "listener");
-        final ActorRef<Object> adapter = application.spawn(MemberAdapter.create(listener, codec), "totemic-member");
-        final ActorRef<MemberEvent> events = adapter.narrow();
+        final ActorRef<Object> adapter = node.services().spawn(MemberAdapter.create(listener, codec), "totemic-member");
+        final ActorRef<MemberEvent> events = watched.apply(adapter.narrow());
         return NodeRequests.leavingIfAbandoned(
                 node.joinBytes(group, events, MemberAdapter.WINDOW_BYTES)
                         .whenComplete((joined, failure) -> adapter.tell(

@@ -9,6 +9,7 @@ import io.totemic.membership.MembershipActor;
 import io.totemic.membership.MembershipStatus;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.settings.NodeSettings;
 import io.totemic.totem.TrackerCommand;
 import io.totemic.totem.TrackerStatus;
 import io.totemic.totem.link.FrameCounters;

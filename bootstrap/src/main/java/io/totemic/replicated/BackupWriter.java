@@ -4,9 +4,9 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.ByteSource;
+import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.FrozenState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,14 +21,14 @@ public final class BackupWriter implements AutoCloseable {
     /** Each piece passes through several threads of the server, which is slow on a busy host. */
     private static final int PIECE_BYTES = 256 * 1024;
 
-    private final List<Replicas.Exported> states;
+    private final List<ReplicaCommand.Exported> states;
     private final List<String> leftOut;
     private final CRC32C checksum = new CRC32C();
     private ByteSource current;
     private int begun;
     private boolean hasEnded;
 
-    BackupWriter(final long takenAtMs, final List<Replicas.Exported> states, final List<String> leftOut) {
+    BackupWriter(final long takenAtMs, final List<ReplicaCommand.Exported> states, final List<String> leftOut) {
         this.states = List.copyOf(states);
         this.leftOut = List.copyOf(leftOut);
         current = ByteSource.of(ByteBuffer.allocate(2 * (Long.BYTES + Integer.BYTES))
@@ -51,7 +51,9 @@ public final class BackupWriter implements AutoCloseable {
 
     /** About the length of the file. */
     public long estimatedBytes() {
-        return states.stream().mapToLong(Replicas.Exported::estimatedBytes).sum();
+        return states.stream()
+                .mapToLong(ReplicaCommand.Exported::estimatedBytes)
+                .sum();
     }
 
     /**
@@ -83,7 +85,7 @@ public final class BackupWriter implements AutoCloseable {
     }
 
     /** Returns what precedes the snapshot. */
-    private byte[] begin(final Replicas.Exported exported) {
+    private byte[] begin(final ReplicaCommand.Exported exported) {
         exported.state().awaitTurn().join();
         current = exported.state().encode();
         // A slow client must not keep other states waiting.

@@ -4,13 +4,15 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.core.StateLabel;
 import io.totemic.replicated.core.Version;
+import io.totemic.spi.NodeResources;
+import io.totemic.spi.ReplicaCommand;
+import io.totemic.spi.ReplicaRegistry;
 import io.totemic.storage.FileInventory;
 import io.totemic.storage.FrozenState;
 import io.totemic.storage.RecordFiles;
@@ -43,18 +45,18 @@ public final class Backups {
      * @param mayBePartial whether to leave out the states that cannot be had, instead of failing
      * @throws IOException if a member has a durable state that cannot be read here in time; the message names them
      */
-    public static BackupWriter take(final Replicas replicas, final Duration timeout, final boolean mayBePartial)
+    public static BackupWriter take(final NodeResources resources, final Duration timeout, final boolean mayBePartial)
             throws IOException, InterruptedException {
         final long takenAtMs = System.currentTimeMillis();
         final long endNs = System.nanoTime() + timeout.toNanos();
-        final CompletableFuture<FileInventory> inventory = replicas.inventory();
-        final List<Replicas.Inspection> open = replicas.inspect();
-        final Map<String, CompletableFuture<Replicas.Exported>> reads = new TreeMap<>();
+        final CompletableFuture<FileInventory> inventory = resources.inventory();
+        final List<ReplicaRegistry.Inspection> open = resources.registry().inspect();
+        final Map<String, CompletableFuture<ReplicaCommand.Exported>> reads = new TreeMap<>();
         open.stream()
                 .filter(replica -> replica.isDurable().orElse(true))
                 .map(replica -> replica.status().group())
-                .forEach(group -> reads.put(group, replicas.export(group)));
-        final List<Replicas.Exported> states = new ArrayList<>();
+                .forEach(group -> reads.put(group, resources.registry().export(group)));
+        final List<ReplicaCommand.Exported> states = new ArrayList<>();
         final List<String> lacking = new ArrayList<>();
         boolean isTaken = false;
         try {
@@ -63,7 +65,10 @@ public final class Backups {
                                 read.getValue(),
                                 endNs,
                                 reason -> lacking.add(read.getKey() + " cannot be read: "
-                                        + replicas.reasonOf(read.getKey()).orElse(reason)))
+                                        + resources
+                                                .registry()
+                                                .reasonOf(read.getKey())
+                                                .orElse(reason)))
                         .ifPresent(states::add);
             }
             await(
@@ -79,7 +84,7 @@ public final class Backups {
             isTaken = true;
             return new BackupWriter(takenAtMs, states, lacking);
         } finally {
-            for (final CompletableFuture<Replicas.Exported> read : reads.values()) {
+            for (final CompletableFuture<ReplicaCommand.Exported> read : reads.values()) {
                 read.cancel(false);
                 if (!read.isCompletedExceptionally() && !(isTaken && states.contains(read.join()))) {
                     read.join().state().close();
@@ -110,7 +115,7 @@ public final class Backups {
 
     /** What the members have, or may have, beside the durable states that are open on this node. */
     private static List<String> notOpen(
-            final FileInventory inventory, final Set<String> durable, final List<Replicas.Inspection> open) {
+            final FileInventory inventory, final Set<String> durable, final List<ReplicaRegistry.Inspection> open) {
         final List<String> lacking = new ArrayList<>();
         final Map<String, NodeSet> files = new TreeMap<>(inventory.files());
         durable.forEach(group -> files.remove(RecordFiles.nameOf(group)));
@@ -132,7 +137,7 @@ public final class Backups {
 
     /** Called by the replica with the answer to its read. */
     static <S> void answer(
-            final Replicas.Export export,
+            final ReplicaCommand.Export export,
             final Answer<S> answer,
             final String group,
             final Version current,
@@ -144,7 +149,8 @@ public final class Backups {
                             done.place().life(), current.epoch(), done.place().index(), current.lineage()));
             final FrozenState state = memory.freeze(done.result(), true);
             if (!export.records()
-                    .complete(new Replicas.Exported(label.encode(), state, memory.estimatedBytes(done.result())))) {
+                    .complete(
+                            new ReplicaCommand.Exported(label.encode(), state, memory.estimatedBytes(done.result())))) {
                 state.close();
             }
         } else {

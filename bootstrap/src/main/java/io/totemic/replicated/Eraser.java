@@ -59,8 +59,9 @@ final class Eraser<S, C, R> {
         } else if (message instanceof Erased<S, C, R> erased) {
             here = erased;
             if (erasure.isConfirmable()) {
-                group.multicastOnCredit(
-                        List.of(erasure.report(erased.failure() == null).encode()), () -> {});
+                group.port()
+                        .multicastOnCredit(
+                                List.of(erasure.report(erased.failure() == null).encode()), () -> {});
             }
         }
         hasEnded = (here != null && erasure.isOver())

@@ -52,11 +52,12 @@ final class GroupLine<S, C, R> {
         final boolean isAnsweredAtDelivery = message instanceof ReplicaMessage.Requests requests
                 && (!isDurable || requests.entries().stream().allMatch(Entry::isRead));
         // A future would be completed by a third thread.
-        group.multicastInOrder(
-                List.of(message.encode()),
-                SendOptions.of(message.guarantee()),
-                usage == Usage.CALLS && isAnsweredAtDelivery ? TokenHint.SENDER_CONTINUES : TokenHint.NONE,
-                sendResults);
+        group.port()
+                .multicastInOrder(
+                        List.of(message.encode()),
+                        SendOptions.of(message.guarantee()),
+                        usage == Usage.CALLS && isAnsweredAtDelivery ? TokenHint.SENDER_CONTINUES : TokenHint.NONE,
+                        sendResults);
     }
 
     void onConsumed(final MemberEvent event) {

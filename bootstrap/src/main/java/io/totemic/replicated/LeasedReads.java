@@ -52,7 +52,7 @@ final class LeasedReads<S, C, R> {
 
     void read(final CallRead<S, C, R> call) {
         if (!call.isOrdered() && core.allowsLeasedReads() && !admission.isRefusing()) {
-            group.fence(fence -> self.tell(new Fenced<>(call, fence)));
+            group.port().fence(fence -> self.tell(new Fenced<>(call, fence)));
         } else {
             readInOrder(call);
         }

@@ -4,10 +4,10 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.spi.NodeServices;
 import java.util.Optional;
 
 /**
@@ -15,13 +15,13 @@ import java.util.Optional;
  * quorum, and would otherwise begin in each quorate part.
  */
 final class PrimaryGate {
-    private final Replicas replicas;
+    private final NodeServices services;
 
     /** The last change, if its quorum was hidden. */
     private MemberEvent.ConfigurationChanged hidden;
 
-    PrimaryGate(final Replicas replicas) {
-        this.replicas = replicas;
+    PrimaryGate(final NodeServices services) {
+        this.services = services;
     }
 
     boolean isClosed() {
@@ -54,7 +54,7 @@ final class PrimaryGate {
     }
 
     private boolean isPrimary(final MemberEvent.ConfigurationChanged changed) {
-        return replicas.primaryRule()
+        return services.primaryRule()
                 .isPrimary(
                         changed.configuration().nodes(), changed.configuration().verdict());
     }

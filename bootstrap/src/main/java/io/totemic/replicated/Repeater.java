@@ -5,7 +5,6 @@
 package io.totemic.replicated;
 
 import io.totemic.PayloadCodec;
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.SendCredit;
@@ -27,6 +26,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.spi.ReplicaCommand;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -206,7 +206,7 @@ public final class Repeater<S, C, R, M> {
         this.observer = observer;
         final ActorRef<M> self = context.getSelf();
         toSelf = signal -> self.tell(wrap.apply(signal));
-        credit = subject.node.replicas().stateBudget().newCredit(() -> toSelf.accept(new SendDue<>()));
+        credit = subject.node.services().budget().newCredit(() -> toSelf.accept(new SendDue<>()));
         final ReplicationSettings<S, C> settings = subject.settings;
         replica = context.spawn(
                 ReplicatedStateMachine.create(
@@ -334,7 +334,7 @@ public final class Repeater<S, C, R, M> {
     }
 
     /** Passes a command of the node on to the replica. */
-    public void tell(final Replicas.Command command) {
+    public void tell(final ReplicaCommand command) {
         replica.tell(new OfNode<>(command));
     }
 
@@ -357,7 +357,8 @@ public final class Repeater<S, C, R, M> {
             return new NotQuorate<>();
         }
         return new TryAgain<>(subject.node
-                .replicas()
+                .services()
+                .registry()
                 .reasonOf(subject.group)
                 .orElse("the ring or the disks have not kept up with the calls"));
     }

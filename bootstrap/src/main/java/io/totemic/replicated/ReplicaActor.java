@@ -6,7 +6,6 @@ package io.totemic.replicated;
 
 import com.typesafe.config.Config;
 import io.totemic.ByteGroup;
-import io.totemic.Replicas;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
@@ -42,6 +41,8 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.StateEffect;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,18 +128,18 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         this.memory = memory;
         line = new GroupLine<>(
                 context, group, watchdog, usage, resources.account().windowBytes());
-        final Replicas replicas = resources.replicas();
+        final NodeServices services = resources.services();
         final Config configured = context.getSystem().settings().config().getConfig("totemic.replicas");
 
         final NewLife newLife =
                 settings.newLife() == null ? configured.getEnum(NewLife.class, "new-life") : settings.newLife();
         final Reasons reasons = new Reasons(
                 group.name(),
-                replicas.configured(),
+                services.resources().configured(),
                 settings.waitingBytesMax(),
-                replicas.files().strayOf(group.name()),
+                services.resources().files().strayOf(group.name()),
                 Optional.ofNullable(loaded).map(found -> Path.of(found.path())));
-        final LifeStore.Life stored = replicas.lives().load(group.name());
+        final LifeStore.Life stored = services.resources().lives().load(group.name());
         final LogTail tail = loaded == null ? new LogTail(settings.chunkBytes()) : loaded.tail();
         share = new BudgetShare<>(resources.account(), machine, tail);
         core = new Replica(
@@ -150,7 +151,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         settings.heldBackBytesMax(),
                         // A durable state is never given up just because some of its replicas are away.
                         settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
-                        replicas.configured().size() == 1,
+                        services.resources().configured().size() == 1,
                         usage == Usage.LEASED_READS),
                 new Replica.Past(
                         stored.number(),
@@ -164,12 +165,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 loaded == null ? machine.initialState() : loaded.state(),
                 core.version().place());
         final ActorRef<Command<S, C, R>> self = context.getSelf();
-        ticks = new Ticks<>(timers, replicas, core);
-        lives = new LifeNotes<>(self, timers, replicas.lives(), group.name(), ticks.life);
+        ticks = new Ticks<>(timers, services, core);
+        lives = new LifeNotes<>(self, timers, services.resources().lives(), group.name(), ticks.life);
         snapshots = new Snapshots<>(
                 settings,
                 memory,
-                replicas.snapshotThreads().orElseGet(() -> context.getSystem()
+                services.resources().snapshotThreads().orElseGet(() -> context.getSystem()
                         .dispatchers()
                         .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
                 ticks.encoding,
@@ -180,10 +181,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.
         needsPrimary = newLife == NewLife.WHEN_QUORATE || usage == Usage.LEASED_READS;
-        gate = new PrimaryGate(replicas);
+        gate = new PrimaryGate(services);
         audience = new Audience<>(context);
         publish();
-        user = replicas.users().onEnd(() -> self.tell(new NodeEnded<>()));
+        user = services.users().onEnd(() -> self.tell(new NodeEnded<>()));
     }
 
     @Override
@@ -280,10 +281,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 reportRing();
             });
             core.onRoster(changed.status().ringId(), changed.status().roster(), effects);
-            resources
-                    .replicas()
-                    .stateBudget()
-                    .onRoster(changed.status().roster().nodes());
+            resources.services().budget().onRoster(changed.status().roster().nodes());
         } else if (message instanceof Sent<S, C, R> sent) {
             core.onSendResult(sent.result(), effects);
 
@@ -343,12 +341,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         report.onWriteOver(log.trouble());
     }
 
-    private void onNode(final Replicas.Command command) {
-        if (command instanceof Replicas.Begin begin) {
+    private void onNode(final ReplicaCommand command) {
+        if (command instanceof ReplicaCommand.ForceRecovery begin) {
             begin.isNeeded().complete(core.onBegin(effects));
-        } else if (command instanceof Replicas.Export export) {
+        } else if (command instanceof ReplicaCommand.Export export) {
             admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), memory));
-        } else if (command instanceof Replicas.Depart depart) {
+        } else if (command instanceof ReplicaCommand.Depart depart) {
             handOver.begin(depart.gone());
             core.onDepart(effects);
         }
@@ -368,7 +366,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (event instanceof MemberEvent.ConfigurationChanged changed) {
             if (!changed.members().contains(group.self())) {
                 end(
-                        resources.replicas().users().isLeaving()
+                        resources.services().users().isLeaving()
                                 ? NodeUsers.ENDED
                                 : "the replica has been removed from its group");
                 return;
@@ -416,7 +414,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void applyEffects() {
         effects.drainTo(effect -> effect.applyTo(this));
         if (local.isReplayDue()) {
-            local.runReplay(core, lease::nowNs, resources.replicas().timeLimit(), effects);
+            local.runReplay(core, lease::nowNs, resources.services().replicaDeadline(), effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
         final long stateBytes = snapshots.estimatedBytes(local.state());

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
@@ -21,6 +20,7 @@ import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Shortage;
 import io.totemic.replicated.core.Standing;
+import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -85,7 +85,7 @@ final class ReplicaReport {
             case FORGOTTEN -> {
                 REPLICA.atLevel(reasons.isFirstStart(core) ? Level.INFO : Level.WARN)
                         .log("{}: refusing commands, {}", group, reason);
-                resources.replicas().missing();
+                resources.services().readmit();
             }
             case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group, reason);
         }
@@ -118,9 +118,9 @@ final class ReplicaReport {
     void onNeed(final ReplicaEffect.Need need) {
         if (need == ReplicaEffect.Need.NEW_RING) {
             REPLICA.info("{}: asking for a new ring, on which the replicas that have returned count again", group);
-            resources.replicas().renewRing(core.ring());
+            resources.services().renewRing(core.ring());
         } else {
-            resources.replicas().missing();
+            resources.services().readmit();
         }
     }
 
@@ -196,13 +196,13 @@ final class ReplicaReport {
     }
 
     void onSnapshot(final int bytes) {
-        resources.registration().onCaughtUp(new Replicas.CaughtUp(true, bytes));
+        resources.registration().onCaughtUp(new ReplicaRegistry.CaughtUp(true, bytes));
         REPLICA.info("{}: received a snapshot of {} bytes", group, bytes);
     }
 
     void onReplayed(final List<LogEntry> entries) {
         final long bytes = entries.stream().mapToLong(LogEntry::sizeBytes).sum();
-        resources.registration().onCaughtUp(new Replicas.CaughtUp(false, bytes));
+        resources.registration().onCaughtUp(new ReplicaRegistry.CaughtUp(false, bytes));
         REPLICA.info("{}: received the {} steps that it had missed, {} bytes", group, entries.size(), bytes);
     }
 

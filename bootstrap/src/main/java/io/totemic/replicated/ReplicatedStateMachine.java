@@ -5,7 +5,6 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.WholeSteps;
@@ -18,6 +17,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.replicated.core.Round;
+import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.RecordFiles;
 import java.util.List;
 import java.util.Objects;
@@ -111,7 +111,7 @@ public final class ReplicatedStateMachine {
 
     /** What the node would send, for the actor that has spawned the replica. */
     @InternalApi
-    public static <S, C, R> Command<S, C, R> ofNode(final Replicas.Command command) {
+    public static <S, C, R> Command<S, C, R> ofNode(final ReplicaCommand command) {
         return new OfNode<>(command);
     }
 
@@ -150,7 +150,7 @@ public final class ReplicatedStateMachine {
 
     record ChangeOver<S, C, R>(long number) implements Command<S, C, R> {}
 
-    record OfNode<S, C, R>(Replicas.Command command) implements Command<S, C, R> {}
+    record OfNode<S, C, R>(ReplicaCommand command) implements Command<S, C, R> {}
 
     record LifeStored<S, C, R>(long life) implements Command<S, C, R> {}
 

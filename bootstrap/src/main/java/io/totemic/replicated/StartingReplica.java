@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.budget.Account;
 import io.totemic.calls.Openers;
@@ -36,6 +35,9 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.ReplicaCommand;
+import io.totemic.spi.ReplicaRegistry;
 import io.totemic.storage.HeavyWork;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFile;
@@ -74,12 +76,13 @@ final class StartingReplica<S, C, R> {
      *
      * @param turn with its file; null if it stores nothing
      */
-    record Resources(Replicas replicas, Replicas.Registration registration, RecordFiles.Turn turn, Account account) {
+    record Resources(
+            NodeServices services, ReplicaRegistry.Registration registration, RecordFiles.Turn turn, Account account) {
         /** Erases the life and the file of this group. */
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
-            replicas.lives().store(group, LifeStore.Life.NONE, () -> {
-                if (replicas.lives().isFailing()) {
+            services.resources().lives().store(group, LifeStore.Life.NONE, () -> {
+                if (services.resources().lives().isFailing()) {
                     forgotten.completeExceptionally(new IOException("the file of lives cannot be written"));
                 } else {
                     forgotten.complete(Done.getInstance());
@@ -90,11 +93,11 @@ final class StartingReplica<S, C, R> {
 
         /** A replica in memory may have been durable in an earlier release of the application. */
         private CompletionStage<Done> deleteUnused(final String group) {
-            return replicas.files().names().thenCompose(names -> {
+            return services.resources().files().names().thenCompose(names -> {
                 if (!names.contains(RecordFiles.nameOf(group))) {
                     return CompletableFuture.completedFuture(Done.getInstance());
                 }
-                try (RecordFiles.Turn own = replicas.files().take(group)) {
+                try (RecordFiles.Turn own = services.resources().files().take(group)) {
                     return delete(own);
                 }
             });
@@ -148,24 +151,24 @@ final class StartingReplica<S, C, R> {
         this.group = group;
         this.machine = machine;
         this.settings = settings;
-        final Replicas replicas = node.replicas();
+        final NodeServices services = node.services();
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         resources = new Resources(
-                replicas,
-                replicas.register(group, context.messageAdapter(Replicas.Command.class, OfNode::new)),
-                settings.isDurable() ? replicas.files().take(group) : null,
-                replicas.stateBudget()
+                services,
+                services.registry().register(group, context.messageAdapter(ReplicaCommand.class, OfNode::new)),
+                settings.isDurable() ? services.resources().files().take(group) : null,
+                services.budget()
                         .open(
                                 group,
                                 settings.isDurable(),
                                 settings.windowBytes(),
                                 () -> self.tell(new MemoryShort<>())));
         final ActorSystem<?> system = context.getSystem();
-        memory = new ReplicaMemory<>(replicas.headroom(), settings.states(), system.scheduler());
+        memory = new ReplicaMemory<>(services.resources().headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);
         // The replica keeps that time itself, unless it is blocked.
         resources.registration().onDeparture(giveUp -> system.scheduler()
-                .scheduleOnce(handOver.plus(replicas.timeLimit()), giveUp, ExecutionContext.parasitic$.MODULE$));
+                .scheduleOnce(handOver.plus(services.replicaDeadline()), giveUp, ExecutionContext.parasitic$.MODULE$));
     }
 
     Behavior<Command<S, C, R>> start() {
@@ -218,8 +221,8 @@ final class StartingReplica<S, C, R> {
                     .read(
                             file,
                             node.self(),
-                            resources.replicas().lives().load(group),
-                            resources.replicas().files().strayOf(group),
+                            resources.services().resources().lives().load(group),
+                            resources.services().resources().files().strayOf(group),
                             resources.turn().isFirst());
         }
     }
@@ -248,9 +251,9 @@ final class StartingReplica<S, C, R> {
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         if (message instanceof Joined<S, C, R> joined) {
-            node.quorum()
-                    .subscribeToRosters(context.messageAdapter(
-                            VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status())));
+            node.services()
+                    .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
+                            VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status()))));
             return Behaviors.withTimers(timers -> early.unstashAll(new ReplicaActor<>(
                     context, timers, joined, resources, watchdog, machine, settings, usage, memory, takeLoaded())));
         }
@@ -333,12 +336,12 @@ final class StartingReplica<S, C, R> {
         return early.unstash(behavior(), early.size(), message -> message);
     }
 
-    static void onNode(final Replicas.Command command) {
-        if (command instanceof Replicas.Depart depart) {
+    static void onNode(final ReplicaCommand command) {
+        if (command instanceof ReplicaCommand.Depart depart) {
             depart.gone().complete(Done.getInstance());
-        } else if (command instanceof Replicas.Begin begin) {
+        } else if (command instanceof ReplicaCommand.ForceRecovery begin) {
             begin.isNeeded().complete(false);
-        } else if (command instanceof Replicas.Export export) {
+        } else if (command instanceof ReplicaCommand.Export export) {
             export.records().completeExceptionally(new IllegalStateException("it is not a member of its group"));
         }
     }

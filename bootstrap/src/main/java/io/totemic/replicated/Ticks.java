@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.TickDue;
@@ -12,6 +11,7 @@ import io.totemic.replicated.core.Deadlines;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaMessage;
+import io.totemic.spi.NodeServices;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
@@ -53,14 +53,14 @@ final class Ticks<S, C, R> {
     final Work encoding = new Work();
 
     private final TimerScheduler<Command<S, C, R>> timers;
-    private final Replicas replicas;
+    private final NodeServices services;
     private final Replica core;
     private ReplicaMessage.Troubles troubles = ReplicaMessage.Troubles.NONE;
     private boolean isRunning;
 
-    Ticks(final TimerScheduler<Command<S, C, R>> timers, final Replicas replicas, final Replica core) {
+    Ticks(final TimerScheduler<Command<S, C, R>> timers, final NodeServices services, final Replica core) {
         this.timers = timers;
-        this.replicas = replicas;
+        this.services = services;
         this.core = core;
     }
 
@@ -68,7 +68,7 @@ final class Ticks<S, C, R> {
     void keepRunning() {
         if (!isRunning && (core.isWaiting() || isWorkOpen() || !troubles.equals(ReplicaMessage.Troubles.NONE))) {
             isRunning = true;
-            timers.startSingleTimer(new TickDue<>(), replicas.timeLimit().dividedBy(Deadlines.TICKS_PER_LIMIT));
+            timers.startSingleTimer(new TickDue<>(), services.replicaDeadline().dividedBy(Deadlines.TICKS_PER_LIMIT));
         }
     }
 
@@ -81,6 +81,6 @@ final class Ticks<S, C, R> {
         final boolean cannotStoreFile = file.isInTroubleAfterTick();
         final boolean cannotStoreLife = life.isInTroubleAfterTick();
         troubles = new ReplicaMessage.Troubles(cannotStoreFile || cannotStoreLife, encoding.isInTroubleAfterTick());
-        core.onTick(nowNs, replicas.timeLimit().toNanos(), troubles, out);
+        core.onTick(nowNs, services.replicaDeadline().toNanos(), troubles, out);
     }
 }

@@ -146,8 +146,8 @@ final class Watchdog implements MemberListener {
             // A fence is the way back to the ring loop. It also stops the count while the ring delivers nothing.
             case TICK ->
                 scheduler.scheduleOnce(
-                        ward.resources.replicas().timeLimit().dividedBy(Deadlines.TICKS_PER_LIMIT),
-                        () -> group.thenAccept(joined -> joined.fence(fence -> onTick())),
+                        ward.resources.services().replicaDeadline().dividedBy(Deadlines.TICKS_PER_LIMIT),
+                        () -> group.thenAccept(joined -> joined.port().fence(fence -> onTick())),
                         ExecutionContext.parasitic$.MODULE$);
             case SAY_STALLED -> {
                 REPLICA.warn(
@@ -168,6 +168,6 @@ final class Watchdog implements MemberListener {
     }
 
     private void say(final ReplicaMessage.Notice notice) {
-        group.join().multicastOnCredit(List.of(notice.encode()), () -> {});
+        group.join().port().multicastOnCredit(List.of(notice.encode()), () -> {});
     }
 }

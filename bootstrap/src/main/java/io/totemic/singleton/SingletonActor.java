@@ -77,7 +77,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         this.name = name;
         this.behavior = behavior;
         // A child would stop together with the instance, and pass the lock on while that is still in a step.
-        this.lock = node.spawn(lock, "totemic-singleton-lock");
+        this.lock = node.services().spawn(lock, "totemic-singleton-lock");
         // The instance must not run without its lock: this actor stops when the lock actor stops.
         context.watch(this.lock);
         owner = context.messageAdapter(DistributedLock.Event.class, LockReceived::new);
@@ -86,7 +86,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         this.lock.tell(new DistributedLock.Acquire(owner));
         final ActorRef<Command<M>> self = context.getSelf();
         final Runnable leave = () -> self.tell(new NodeLeaving<>());
-        user = node.replicas().users().add(leave, leave);
+        user = node.services().users().add(leave, leave);
     }
 
     @Override

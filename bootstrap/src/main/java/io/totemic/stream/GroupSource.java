@@ -105,7 +105,7 @@ final class GroupSource<T>
                     materialized.completeExceptionally(failure);
                 }
             });
-            user = node.replicas()
+            user = node.services()
                     .users()
                     .onEnd(() ->
                             onFailed.invoke(new IllegalStateException("the node of group " + group + " has ended")));

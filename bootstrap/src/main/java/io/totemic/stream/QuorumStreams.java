@@ -44,7 +44,7 @@ public final class QuorumStreams {
                 .map(VoteQuorum.VerdictChanged::status)
                 .viaMat(KillSwitches.single(), Keep.both())
                 .watchTermination((both, done) -> {
-                    final NodeUsers.User user = node.replicas().users().onEnd(both.second()::shutdown);
+                    final NodeUsers.User user = node.services().users().onEnd(both.second()::shutdown);
                     done.whenComplete((over, failure) -> user.close());
                     return both.first();
                 });

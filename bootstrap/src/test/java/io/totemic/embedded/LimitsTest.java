@@ -84,7 +84,7 @@ final class LimitsTest {
                 .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).contains("Nearly full: the map payments uses", "of 100 KiB"),
                         line -> assertThat(line).contains("A call to the map payments was refused"));
-        assertThat(NODE.totemic().replicas().stateBudget().states())
+        assertThat(NODE.totemic().services().budget().states())
                 .filteredOn(state -> state.group().equals("totemic.map/payments"))
                 .singleElement()
                 .matches(state -> state.isNearlyFull()

@@ -12,6 +12,7 @@ import io.totemic.node.NodeFacade;
 import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeResources;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -138,6 +139,7 @@ final class SupervisedTest {
                         Optional.empty(),
                         kit.system().ignoreRef())),
                 new CompletableFuture<>(),
-                null);
+                null,
+                new NodeResources());
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -188,10 +189,14 @@ record NodeStart(Path configFile, Long nodeId, ManagementSettings http, Path tra
         final CompletableFuture<String> unserved = new CompletableFuture<>();
         try {
             running.set(RunningNode.start(
-                    config, self, http, links -> links, trace.probeWith(recorder), file, (system, totemic) -> {
+                    config,
+                    self,
+                    http,
+                    Instrumentation.NONE.withProbe(trace.probeWith(recorder)).withFile(file),
+                    (system, totemic) -> {
                         file.change(totemic);
                         if (isForClients) {
-                            totemic.journal().host().requireClients();
+                            totemic.services().journal().host().requireClients();
                         }
                         final CompletionStage<String> served = ClientService.serve(system, totemic, config, file);
                         served.thenAccept(unserved::complete);

@@ -7,7 +7,7 @@ package io.totemic.daemon;
 import io.totemic.NodeProbe;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.recorder.FlightRecorder;
-import io.totemic.journal.ProbePair;
+import io.totemic.node.ProbePair;
 import io.totemic.protocol.NodeId;
 import io.totemic.trace.TraceWriter;
 import java.io.IOException;

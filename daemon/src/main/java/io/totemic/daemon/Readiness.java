@@ -38,7 +38,7 @@ final class Readiness {
 
     private static void awaitHost(
             final ActorSystem<?> system, final TotemicNode node, final CompletableFuture<Done> whole) {
-        if (node.journal().host().problem().isEmpty()) {
+        if (node.services().journal().host().problem().isEmpty()) {
             whole.complete(Done.getInstance());
         } else {
             system.scheduler()

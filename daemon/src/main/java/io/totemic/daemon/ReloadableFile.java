@@ -176,7 +176,7 @@ final class ReloadableFile implements ConfigurationFile {
     /** Why the ring could not change to this configuration; empty if it could. */
     private String refusalOf(final ClusterConfig next) {
         try {
-            return node.refusalOf(next).toCompletableFuture().get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
+            return node.services().refusalOf(next).toCompletableFuture().get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
         } catch (final ExecutionException | TimeoutException failure) {
             return "the node does not answer: " + failure;
         } catch (final InterruptedException ending) {
@@ -189,7 +189,7 @@ final class ReloadableFile implements ConfigurationFile {
     private void apply(final Next next) {
         version = next.edition().config().totem().configVersion();
         if (next.isClusterChanged()) {
-            node.reconfigure(next.edition().config()).whenComplete((done, failure) -> {
+            node.services().reconfigure(next.edition().config()).whenComplete((done, failure) -> {
                 if (failure != null) {
                     CFG.error("{} was not applied: {}", file, failure.getMessage());
                 }

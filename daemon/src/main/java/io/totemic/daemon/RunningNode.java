@@ -6,7 +6,7 @@ package io.totemic.daemon;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.NodeProbe;
+import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
@@ -14,11 +14,8 @@ import io.totemic.config.ConfigEdition;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.membership.StateFileException;
-import io.totemic.node.InstrumentedStart;
 import io.totemic.protocol.NodeId;
 import io.totemic.storage.StateDirectory;
-import io.totemic.totem.link.Links;
-import io.totemic.totem.reload.ConfigurationFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,7 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -67,39 +63,17 @@ public final class RunningNode {
      */
     public static RunningNode start(final ClusterConfig config, final NodeId self, final ManagementSettings http)
             throws StartFailure {
-        return start(config, self, http, links -> links);
+        return start(config, self, http, Instrumentation.NONE);
     }
 
-    /**
-     * Like the previous method, with a wrapper around the links of the node, which may observe or disturb what they
-     * carry.
-     *
-     * @param around returns the links that the node will use, given the real ones
-     * @throws StartFailure if the node or its HTTP server cannot be started; nothing is left running in that case
-     */
+    /** Like the previous method, for a node that is observed or disturbed. */
     public static RunningNode start(
             final ClusterConfig config,
             final NodeId self,
             final ManagementSettings http,
-            final UnaryOperator<Links> around)
+            final Instrumentation instrumentation)
             throws StartFailure {
-        return start(config, self, http, around, NodeProbe.NONE);
-    }
-
-    /**
-     * Like the previous method, with a probe.
-     *
-     * @param probe observes the ring events of the node and the events of its group members
-     * @throws StartFailure if the node or its HTTP server cannot be started; nothing is left running in that case
-     */
-    public static RunningNode start(
-            final ClusterConfig config,
-            final NodeId self,
-            final ManagementSettings http,
-            final UnaryOperator<Links> around,
-            final NodeProbe probe)
-            throws StartFailure {
-        return start(config, self, http, around, probe, ConfigurationFile.NONE, (system, totemic) -> {});
+        return start(config, self, http, instrumentation, (system, totemic) -> {});
     }
 
     /**
@@ -110,11 +84,7 @@ public final class RunningNode {
      *     running in that case
      */
     public static RunningNode start(
-            final Path file,
-            final NodeId self,
-            final ManagementSettings http,
-            final UnaryOperator<Links> around,
-            final NodeProbe probe)
+            final Path file, final NodeId self, final ManagementSettings http, final Instrumentation instrumentation)
             throws StartFailure {
         final ConfigEdition edition = NodeStart.load(file);
         final ReloadableFile reloadable = new ReloadableFile(file, edition);
@@ -122,16 +92,13 @@ public final class RunningNode {
                 edition.config(),
                 self,
                 http,
-                around,
-                probe,
-                reloadable,
+                instrumentation.withFile(reloadable),
                 (system, totemic) -> reloadable.change(totemic));
     }
 
     /**
      * Like the previous method, with a callback that needs the node but not HTTP.
      *
-     * @param file the configuration file of the node, which can be reloaded
      * @param onRing called when the links of the node are up; an exception makes the start fail
      * @throws StartFailure if the node or its HTTP server cannot be started; nothing is left running in that case
      */
@@ -139,9 +106,7 @@ public final class RunningNode {
             final ClusterConfig config,
             final NodeId self,
             final ManagementSettings http,
-            final UnaryOperator<Links> around,
-            final NodeProbe probe,
-            final ConfigurationFile file,
+            final Instrumentation instrumentation,
             final BiConsumer<ActorSystem<?>, Totemic> onRing)
             throws StartFailure {
         final ClassLoader loader = new PekkoManifests(RunningNode.class.getClassLoader());
@@ -156,10 +121,7 @@ public final class RunningNode {
             // A node that cannot serve HTTP must never appear on the ring. But starting the server takes a third of the
             // time until there is a ring, so only its port is checked first.
             server.tryPort();
-            started(
-                    "the node",
-                    system,
-                    InstrumentedStart.start(totemic, TotemicSettings.of(config, self), around, probe, file));
+            started("the node", system, instrumentation.start(totemic, TotemicSettings.of(config, self)));
             onRing.accept(system, totemic);
             final InetSocketAddress httpAddress = started("its HTTP server", system, server.start());
             CoordinatedShutdown.get(system)

@@ -5,6 +5,7 @@
 package io.totemic.daemon;
 
 import io.totemic.ByteGroup;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.management.ManagementSettings;
@@ -48,8 +49,8 @@ final class WarmUpCommand implements Callable<Integer> {
             final FlightRecorder recorder =
                     FlightRecorder.start(directory, self, config.totem().clusterName());
             NodeLogging.record(recorder);
-            final RunningNode node =
-                    RunningNode.start(config, self, ManagementSettings.at("127.0.0.1", 0), links -> links, recorder);
+            final RunningNode node = RunningNode.start(
+                    config, self, ManagementSettings.at("127.0.0.1", 0), Instrumentation.NONE.withProbe(recorder));
             try {
                 use(node);
             } finally {

@@ -102,7 +102,7 @@ final class ChangingNodesTest {
     }
 
     private String refusalOf(final ClusterConfig next) throws Exception {
-        return get(nodes.get(2).totemic().refusalOf(next));
+        return get(nodes.get(2).totemic().services().refusalOf(next));
     }
 
     private void start(final ClusterConfig config, final int id) throws Exception {
@@ -132,7 +132,7 @@ final class ChangingNodesTest {
         final List<CompletionStage<SendResult>> results = new ArrayList<>();
         for (final int id : ids) {
             sendBatch(results);
-            get(nodes.get(id).totemic().reconfigure(next));
+            get(nodes.get(id).totemic().services().reconfigure(next));
         }
         sendBatch(results);
         awaitAll(results);

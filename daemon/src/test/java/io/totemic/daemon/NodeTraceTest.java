@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.ByteGroup;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
@@ -75,7 +76,7 @@ final class NodeTraceTest {
     private static void runOnce(final ClusterConfig config, final Path file) throws Exception {
         try (NodeTrace trace = NodeTrace.open(file, SELF, config)) {
             final RunningNode node = RunningNode.start(
-                    config, SELF, ManagementSettings.at("127.0.0.1", 0), links -> links, trace.probe());
+                    config, SELF, ManagementSettings.at("127.0.0.1", 0), Instrumentation.NONE.withProbe(trace.probe()));
             try {
                 final CompletableFuture<MemberEvent> received = new CompletableFuture<>();
                 final ActorRef<MemberEvent> listener =

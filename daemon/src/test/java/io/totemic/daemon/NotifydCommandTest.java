@@ -46,8 +46,8 @@ final class NotifydCommandTest {
                 () -> run("-fo", "--node", node.httpUrl().substring("http://".length())));
         awaitLine("127.0.0.1[1] is now quorate");
 
-        node.totemic().journal().add(new NodeEvent.ClientChanged(true, "0x1", 4711, "crm_mon"));
-        node.totemic().journal().add(new NodeEvent.ClientChanged(false, "0x1", 4711, "crm_mon"));
+        node.totemic().services().journal().add(new NodeEvent.ClientChanged(true, "0x1", 4711, "crm_mon"));
+        node.totemic().services().journal().add(new NodeEvent.ClientChanged(false, "0x1", 4711, "crm_mon"));
         awaitLine("127.0.0.1[1] 0x1.4711.crm_mon is now connected to corosync");
         awaitLine("127.0.0.1[1] 0x1.4711.crm_mon is now disconnected from corosync");
 

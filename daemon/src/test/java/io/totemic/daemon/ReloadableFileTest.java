@@ -6,7 +6,7 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.NodeProbe;
+import io.totemic.Instrumentation;
 import io.totemic.config.ConfigEdition;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.KeyStatus;
@@ -72,9 +72,7 @@ class ReloadableFileTest {
                 edition.config(),
                 LoneNode.SELF,
                 ManagementSettings.at("127.0.0.1", 0),
-                links -> links,
-                NodeProbe.NONE,
-                reloadable,
+                Instrumentation.NONE.withFile(reloadable),
                 (system, totemic) -> reloadable.change(totemic));
         while (get(node.totemic().quorum().status()).verdict().state() != QuorumVerdict.State.QUORATE) {
             Thread.sleep(20);
@@ -106,7 +104,7 @@ class ReloadableFileTest {
     private static ReloadResult reload(final String from, final String to) throws Exception {
         assertThat(text).contains(from);
         Files.writeString(file, text.replace(from, to));
-        return get(node.totemic().reload());
+        return get(node.totemic().services().reload());
     }
 
     private static List<String> refusals(final String from, final String to) throws Exception {
@@ -117,7 +115,7 @@ class ReloadableFileTest {
     void shouldChangeTimersWhileItRuns() throws Exception {
         assertThat(reload("token: 1000", "token: 2000")).isInstanceOf(ReloadResult.Made.class);
 
-        while (get(node.totemic().settings()).membership().tokenNs() != 2_000_000_000L) {
+        while (get(node.totemic().services().settings()).membership().tokenNs() != 2_000_000_000L) {
             Thread.sleep(5);
         }
     }

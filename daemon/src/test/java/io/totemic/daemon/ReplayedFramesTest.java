@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ByteGroup;
 import io.totemic.ClusterView;
-import io.totemic.NodeProbe;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
@@ -202,8 +202,7 @@ final class ReplayedFramesTest {
                 config,
                 self,
                 ManagementSettings.at("127.0.0.1", 0),
-                links -> isReplayed ? new ReplayingLinks(links) : links,
-                NodeProbe.NONE);
+                Instrumentation.NONE.aroundLinks(links -> isReplayed ? new ReplayingLinks(links) : links));
     }
 
     private ClusterConfig config() throws Exception {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.ManagementSettings;
 import io.totemic.totem.link.Links;
@@ -88,7 +89,7 @@ class RunningNodeTest {
                 LoneNode.config(directory, udpPort),
                 LoneNode.SELF,
                 ManagementSettings.at("127.0.0.1", freeTcpPort()),
-                links -> new PassingLinks(links) {
+                Instrumentation.NONE.aroundLinks(links -> new PassingLinks(links) {
                     @Override
                     public void broadcastControl(final DirectBuffer buffer, final int offset, final int length) {
                         if (isFull.get()) {
@@ -97,7 +98,7 @@ class RunningNodeTest {
                         }
                         super.broadcastControl(buffer, offset, length);
                     }
-                });
+                }));
         isFull.set(true);
 
         assertThatThrownBy(node::awaitEnd)
@@ -113,7 +114,11 @@ class RunningNodeTest {
 
     private static void start(final ClusterConfig config, final int httpPort, final UnaryOperator<Links> around)
             throws StartFailure {
-        RunningNode.start(config, LoneNode.SELF, ManagementSettings.at("127.0.0.1", httpPort), around)
+        RunningNode.start(
+                        config,
+                        LoneNode.SELF,
+                        ManagementSettings.at("127.0.0.1", httpPort),
+                        Instrumentation.NONE.aroundLinks(around))
                 .stop();
     }
 

@@ -15,8 +15,6 @@ import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.access.TlsEngines;
 import io.totemic.management.access.UnusableFileException;
-import io.totemic.protocol.NodeSet;
-import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -104,7 +102,7 @@ public final class ManagementServer {
             final Keys keys,
             final NodeAddresses addresses,
             final ManagementSettings settings) {
-        this(system, views, quorum, keys, Replicas.of(LifeStore.NONE, NodeSet.EMPTY), addresses, settings);
+        this(system, views, quorum, keys, new Replicas(), addresses, settings);
     }
 
     /** Like the previous constructor, with the replicas on the node. */
@@ -138,7 +136,11 @@ public final class ManagementServer {
     public static ManagementServer serve(final Totemic node, final ManagementSettings settings) {
         Objects.requireNonNull(node.self());
         final ManagementServer server = new ManagementServer(
-                node.system(), node, node.startedWith().toCompletableFuture().join(), KeyMap.NONE, settings);
+                node.system(),
+                node,
+                node.services().startedWith().toCompletableFuture().join(),
+                KeyMap.NONE,
+                settings);
         try {
             server.start().toCompletableFuture().join();
         } catch (final CompletionException e) {

@@ -55,7 +55,7 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 node.journal().host(),
                 snapshot.sickNodes(node.replicas()),
                 node.replicas().budget(),
-                node.replicas().stateBudget().states()));
+                node.replicas().resources().budget().states()));
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {

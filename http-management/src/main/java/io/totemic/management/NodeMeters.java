@@ -57,7 +57,8 @@ public final class NodeMeters implements MeterBinder {
                                     registry,
                                     before,
                                     failure == null ? MetricsRoutes.metrics(node, cluster(), snapshot) : List.of());
-                            if (!registry.isClosed() && !node.replicas().users().hasEnded()) {
+                            if (!registry.isClosed()
+                                    && !node.replicas().resources().users().hasEnded()) {
                                 totemic.system()
                                         .scheduler()
                                         .scheduleOnce(
@@ -68,12 +69,13 @@ public final class NodeMeters implements MeterBinder {
                                 update(registry, now, List.of());
                             }
                         },
-                        totemic.callbacks());
+                        totemic.services().callbacks());
     }
 
     /** Known as soon as the node answers, unless it is simulated. */
     private String cluster() {
-        final CompletableFuture<ClusterConfig> config = totemic.startedWith().toCompletableFuture();
+        final CompletableFuture<ClusterConfig> config =
+                totemic.services().startedWith().toCompletableFuture();
         return config.isDone() ? config.join().totem().clusterName() : "";
     }
 

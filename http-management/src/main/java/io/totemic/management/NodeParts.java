@@ -11,9 +11,9 @@ import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.NodeJournal;
-import io.totemic.node.RingTimers;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.settings.RingTimers;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -50,14 +50,15 @@ record NodeParts(
                 node::view,
                 node::groups,
                 node::groupCounters,
-                () -> node.settings()
+                () -> node.services()
+                        .settings()
                         .thenApply(RingTimers::of)
                         .thenApply(Optional::of)
                         .exceptionally(unsupported -> Optional.empty()),
                 node.quorum(),
                 node.keys(),
                 node.replicas(),
-                node.journal());
+                node.services().journal());
     }
 
     /** Everything at once. The requests are sent together, so that the node answers them in one turn. */

@@ -20,7 +20,10 @@ record NodeSnapshot(
 
     /** The sick nodes that the ring, votequorum and these replicas know of. */
     List<SickNode> sickNodes(final Replicas replicas) {
-        return Stream.of(view.membership().sickNodes(), view.quorum().sickNodes(), replicas.sickNodes())
+        return Stream.of(
+                        view.membership().sickNodes(),
+                        view.quorum().sickNodes(),
+                        replicas.resources().registry().sickNodes())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

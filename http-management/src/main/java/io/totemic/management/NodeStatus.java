@@ -48,7 +48,7 @@ final class NodeStatus {
                                 node.journal().host().links().failed(),
                                 snapshot.sickNodes(node.replicas()),
                                 node.replicas().budget(),
-                                node.replicas().stateBudget().states(),
+                                node.replicas().resources().budget().states(),
                                 node.journal().host().clients().usage()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));

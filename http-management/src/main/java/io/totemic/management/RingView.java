@@ -8,9 +8,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.totemic.ClusterView;
 import io.totemic.management.live.RateSample;
-import io.totemic.node.RingTimers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.settings.RingTimers;
 import java.util.List;
 import java.util.Optional;
 

@@ -5,12 +5,12 @@
 package io.totemic.management;
 
 import io.totemic.Replicas;
-import io.totemic.Replicas.Inspection;
 import io.totemic.budget.StateUse;
 import io.totemic.inspection.Content;
 import io.totemic.management.Paging.PageView;
 import io.totemic.management.status.StateKind;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.ReplicaRegistry.Inspection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,8 +90,8 @@ final class StateLists {
     private final Map<String, StateUse> uses;
 
     StateLists(final Replicas replicas) {
-        all = replicas.inspect();
-        uses = replicas.stateBudget().states().stream()
+        all = replicas.resources().registry().inspect();
+        uses = replicas.resources().budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }
 

@@ -128,7 +128,7 @@ final class StateRoutes extends AllDirectives {
             return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, "another backup is being taken");
         }
         try {
-            final BackupWriter backup = Backups.take(replicas, BACKUP_TIMEOUT, mayBePartial);
+            final BackupWriter backup = Backups.take(replicas.resources(), BACKUP_TIMEOUT, mayBePartial);
             if (backup.stateCount() == 0) {
                 return JsonAnswers.error(StatusCodes.NOT_FOUND, "no durable state is open on this node");
             }
@@ -166,6 +166,9 @@ final class StateRoutes extends AllDirectives {
                         : JsonAnswers.error(
                                 StatusCodes.CONFLICT,
                                 group + " is not waiting for recovery: "
-                                        + replicas.reasonOf(group).orElse("it serves"))));
+                                        + replicas.resources()
+                                                .registry()
+                                                .reasonOf(group)
+                                                .orElse("it serves"))));
     }
 }

@@ -39,7 +39,7 @@ public final class TotemicRoutes implements ManagementRouteProvider {
     @Override
     public Route routes(final ManagementRouteProviderSettings settings) {
         final Totemic totemic = Totemic.get(system);
-        totemic.startedWith().thenAccept(cluster -> begin(totemic, cluster));
+        totemic.services().startedWith().thenAccept(cluster -> begin(totemic, cluster));
         final String prefix = system.settings().config().getString("totemic.management.path-prefix");
         final Route all = Directives.extractUnmatchedPath(this::find);
         return prefix.isEmpty() ? all : Directives.pathPrefix(PathMatchers.separateOnSlashes(prefix), () -> all);

@@ -25,7 +25,7 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.codec.FrameFault;
-import io.totemic.storage.LifeStore;
+import io.totemic.spi.ReplicaRegistry;
 import io.totemic.totem.TrackerStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -80,7 +80,7 @@ final class ManagementServerTest {
                 provider: corosync_votequorum
             }
             """);
-    private final Replicas replicas = Replicas.of(LifeStore.NONE, NodeSet.EMPTY);
+    private final Replicas replicas = new Replicas();
     private static final QuorumVerdict PENDING = new QuorumVerdict(QuorumVerdict.State.PENDING, 4, 0, 3);
     private static final QuorumVerdict QUORATE = new QuorumVerdict(QuorumVerdict.State.QUORATE, 4, 3, 3);
 
@@ -198,7 +198,8 @@ final class ManagementServerTest {
     @Test
     void shouldBeReadyOnlyWhileItsReplicasServe() throws Exception {
         answer(cluster(StateName.OPERATIONAL, NodeSet.of(NodeId.of(1)), QUORATE));
-        try (Replicas.Registration orders = replicas.register("orders", system.ignoreRef())) {
+        try (ReplicaRegistry.Registration orders =
+                replicas.resources().registry().register("orders", system.ignoreRef())) {
             orders.status(false, "its state is on the way");
             final HttpResponse<String> waiting = get("/ready");
             assertThat(waiting.statusCode()).isEqualTo(503);

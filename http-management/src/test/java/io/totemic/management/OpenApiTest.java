@@ -14,8 +14,6 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Replicas;
-import io.totemic.protocol.NodeSet;
-import io.totemic.storage.LifeStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -62,7 +60,7 @@ final class OpenApiTest {
                         () -> CompletableFuture.completedFuture(PlayedNode.view()),
                         new PlayedQuorum(),
                         new PlayedKeys(),
-                        Replicas.of(LifeStore.NONE, NodeSet.EMPTY)),
+                        new Replicas()),
                 new ServedCluster(new NodeAddresses("house", 5405), List.of(), keys),
                 new ManagementSettings("127.0.0.1", 0, Duration.ofSeconds(2)));
         bound = server.start().toCompletableFuture().get(20, TimeUnit.SECONDS);

@@ -7,8 +7,6 @@ package io.totemic.management;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Replicas;
 import io.totemic.management.access.AccessSettings;
-import io.totemic.protocol.NodeSet;
-import io.totemic.storage.LifeStore;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -34,7 +32,7 @@ final class PlayedServer implements AutoCloseable {
             () -> CompletableFuture.completedFuture(PlayedNode.view()),
             new PlayedQuorum(),
             new PlayedKeys(),
-            Replicas.of(LifeStore.NONE, NodeSet.EMPTY));
+            new Replicas());
 
     int port;
     int httpsPort;

@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -19,6 +18,7 @@ import io.totemic.protocol.crypto.EncryptedFrames;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.schedule.FrameStream;
 import java.nio.ByteOrder;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ApplicationSide;
@@ -12,11 +11,13 @@ import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
 import io.totemic.node.NodeFacade;
 import io.totemic.node.NodeGuardian;
+import io.totemic.node.NodeStarter;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeResources;
 import io.totemic.storage.Headroom;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,19 +80,21 @@ final class NodeActors {
         final NodeId self = node.process().node();
         final CompletableFuture<NodeGuardian.ProtocolActors> doors =
                 node.protocolActors().thenApply(this::doors);
-        final Replicas replicas = Replicas.of(node.lives(), configured);
-        replicas.files().mount(node.replicaFiles());
-        replicas.snapshotThreads(tasks::runBeside);
-        replicas.headroom(new Headroom(HEAP_BYTES));
-        replicas.stateBudget().configure(system.shared().settings().config(), 0);
-        tasks.own(node, replicas);
+        final NodeResources resources = NodeResources.of(node.lives(), configured);
+        resources.files().mount(node.replicaFiles());
+        resources.snapshotThreads(tasks::runBeside);
+        resources.headroom(new Headroom(HEAP_BYTES));
+        resources.budget().configure(system.shared().settings().config(), 0);
+        tasks.own(node, resources.registry());
         if (hasOwnSystem) {
-            own = system.create("node-" + self, new Totemic.Setup(self, doors, node.terminated(), replicas));
+            own = system.create(
+                    "node-" + self,
+                    new Totemic.Setup(created -> new NodeStarter(created, self, doors, node.terminated(), resources)));
             tasks.own(node, own);
         } else {
             own = null;
         }
-        totemic = new NodeFacade(() -> self, doors, node.terminated(), applicationSide(), replicas);
+        totemic = new NodeFacade(() -> self, doors, node.terminated(), applicationSide(), resources);
         totemic.quorum()
                 .subscribe(machinery(
                         Behaviors.receive(VoteQuorum.VerdictChanged.class)

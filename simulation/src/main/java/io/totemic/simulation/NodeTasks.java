@@ -4,8 +4,8 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.Replicas;
 import io.totemic.protocol.NodeSet;
+import io.totemic.spi.ReplicaRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -48,7 +48,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     // Only for look-ups, since its order differs between runs.
     private final IdentityHashMap<ActorSystem, Owner> bySystem = new IdentityHashMap<>();
     private final Map<SimulatedNode, List<Runnable>> held = new LinkedHashMap<>();
-    private final IdentityHashMap<SimulatedNode, Replicas> replicas = new IdentityHashMap<>();
+    private final IdentityHashMap<SimulatedNode, ReplicaRegistry> replicas = new IdentityHashMap<>();
     private final Map<Runnable, SimulatedNode> blocked = new LinkedHashMap<>();
     private NodeSet withBlockedReplicas = NodeSet.EMPTY;
 
@@ -75,7 +75,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     }
 
     /** Notes which replicas run on the node. */
-    void own(final SimulatedNode node, final Replicas ofNode) {
+    void own(final SimulatedNode node, final ReplicaRegistry ofNode) {
         replicas.put(node, ofNode);
     }
 

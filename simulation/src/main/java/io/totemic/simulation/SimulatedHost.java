@@ -9,8 +9,8 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
+import io.totemic.settings.NodeSettings;
 import io.totemic.storage.StoredState;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
@@ -143,10 +143,11 @@ public final class SimulatedHost {
         return () -> {
             final ClusterConfig read = config;
             final TotemicNode reader = running.get();
-            return reader.refusalOf(read)
+            return reader.services()
+                    .refusalOf(read)
                     .thenApply(rule -> rule.isEmpty()
                             ? new Reading.Ready(
-                                    () -> reader.reconfigure(read),
+                                    () -> reader.services().reconfigure(read),
                                     NodeSettings.quorumSettings(read, node)
                                             .roster()
                                             .toString(),

@@ -4,12 +4,12 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.crypto.CryptoModel;
 import io.totemic.protocol.message.KeyState;
+import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.totem.keys.KeyStore;
 import io.totemic.totem.keys.Rekeying;

@@ -6,11 +6,11 @@ package io.totemic.simulation;
 
 import io.totemic.node.NodeGuardian;
 import io.totemic.node.NodeRuntime;
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Deadlines;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteQuorumSettings;
+import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.storage.Disk;

@@ -5,6 +5,7 @@
 package io.totemic.daemon.demo;
 
 import io.totemic.ByteGroup;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.ExitStatus;
 import io.totemic.daemon.NodeLogging;
@@ -82,8 +83,7 @@ public final class DemoNodeCommand implements Callable<Integer> {
                     config,
                     self,
                     ManagementSettings.parse(http),
-                    links -> links,
-                    trace.get().probe()));
+                    Instrumentation.NONE.withProbe(trace.get().probe())));
             tell(DemoLine.of(DemoLine.UP, running.get().httpUrl()));
             serve(running.get());
         } catch (final StartFailure failure) {

@@ -150,7 +150,7 @@ final class CfgConnection extends ClientConnection {
     private void reload() {
         getContext()
                 .pipeToSelf(
-                        node.reload(),
+                        node.services().reload(),
                         (result, failure) -> new Answer(CfgMessages.done(
                                 CfgMessages.RELOAD,
                                 failure == null ? CfgOutcome.errorOf(result) : ClientError.FAILED_OPERATION)));

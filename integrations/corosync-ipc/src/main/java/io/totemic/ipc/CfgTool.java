@@ -52,7 +52,7 @@ final class CfgTool implements Tool {
             return links().thenApply(links -> CfgReport.address(links, wanted));
         }
         if (request instanceof CfgRequest.Reload) {
-            return surroundings.node().reload().thenApply(CfgOutcome::ofReload);
+            return surroundings.node().services().reload().thenApply(CfgOutcome::ofReload);
         }
         return done(request).thenApply(result -> CfgOutcome.of(request, result));
     }

@@ -84,7 +84,7 @@ public final class CorosyncClients {
         final CompletableFuture<Done> listening = new CompletableFuture<>();
         system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
             try {
-                configuration.open(node.self(), node.journal().host());
+                configuration.open(node.self(), node.services().journal().host());
                 final ActorRef<Object> service = system.systemActorOf(
                         service(node, configuration, control, prefix, listening),
                         "totemic-clients",
@@ -105,7 +105,8 @@ public final class CorosyncClients {
             final CompletableFuture<Done> listening) {
         return Behaviors.setup(context -> {
             final DispatcherSelector here = DispatcherSelector.sameAsParent();
-            final ConnectedClients clients = new ConnectedClients(node.journal());
+            final ConnectedClients clients =
+                    new ConnectedClients(node.services().journal());
             final ActorRef<Cmap.Command> cmap = context.spawn(
                     CmapActor.create(
                             new NodeStatistics(node, configuration, clients), new BudgetForKeys(clients.budget())),

@@ -350,13 +350,14 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
         final int bytes = part.length();
         getContext()
                 .pipeToSelf(
-                        group.multicastPart(part), (result, failure) -> new PassedOn(number, bytes, errorOf(result)));
+                        group.port().multicastPart(part),
+                        (result, failure) -> new PassedOn(number, bytes, errorOf(result)));
     }
 
     @Override
     public void abandonParts() {
         if (group != null) {
-            group.abandonParts();
+            group.port().abandonParts();
         }
     }
 
@@ -411,7 +412,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
         }
         final boolean isExcused = call.update(unreadNs(), behindSends != null) && room() != ClientLag.Room.NONE;
         if (lag.update(isExcused ? 0 : channel().unpaidBytes(), room())) {
-            receiving.lagging(lag.lag());
+            receiving.port().lagging(lag.lag());
             // It may have been waiting to send.
             serveSoon();
         }

@@ -330,8 +330,9 @@ final class CpgSends implements AutoCloseable {
         if (batch != null) {
             // Not the batch itself, which would keep its messages until the receipt.
             final long receiptBytes = batch.receiptBytes();
-            group.multicastOnCredit(
-                    batch.messages(), receiptBytes == 0 ? () -> {} : () -> onReceipt.accept(receiptBytes));
+            group.port()
+                    .multicastOnCredit(
+                            batch.messages(), receiptBytes == 0 ? () -> {} : () -> onReceipt.accept(receiptBytes));
         }
     }
 

@@ -61,7 +61,7 @@ final class NodeStatistics implements Statistics {
         clients.addTo(keys);
         return node.view().thenApply(view -> {
             addTo(keys, view);
-            addTo(keys, node.journal().meter());
+            addTo(keys, node.services().journal().meter());
             addLinksTo(keys, view);
             return keys;
         });
@@ -101,13 +101,13 @@ final class NodeStatistics implements Statistics {
         for (final NodeId each : cluster.addresses().keySet()) {
             final String link = "stats.knet.node" + each + ".link" + cluster.link() + ".";
             final int connected = view.membership().members().contains(each) ? 1 : 0;
-            final int joins = node.journal().joins().latest().getOrDefault(each, 0);
+            final int joins = node.services().journal().joins().latest().getOrDefault(each, 0);
             keys.put(link + "connected", CmapValue.u8(connected));
             keys.put(link + "up_count", CmapValue.u32(joins));
             keys.put(link + "down_count", CmapValue.u32(Math.max(0, joins - connected)));
             keys.put(link + "enabled", CmapValue.u8(1));
         }
-        final LinkState state = node.journal().host().links();
+        final LinkState state = node.services().journal().host().links();
         for (final LinkStatus status : state.links()) {
             final String link = "stats.knet.node" + status.peer() + ".link" + status.link() + ".";
             if (state.isRedundant()) {

@@ -30,7 +30,7 @@ final class QuorumConnection extends ClientConnection {
 
     private QuorumConnection(final ActorContext<Object> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
-        news = new QuorumNews(node.journal().joins()::on);
+        news = new QuorumNews(node.services().journal().joins()::on);
         node.quorum().subscribe(context.getSelf().narrow());
     }
 

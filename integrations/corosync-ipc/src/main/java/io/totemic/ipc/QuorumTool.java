@@ -77,8 +77,8 @@ final class QuorumTool implements Tool {
             return CompletableFuture.completedFuture(report(news.status(), show));
         }
         final String name = news.status().device().name();
-        return node.quorum()
-                .<VoteQuorum.DeviceAnswer>ask(replyTo -> new VoteQuorum.UnregisterDevice(name, replyTo))
+        return node.services()
+                .<VoteQuorum.DeviceAnswer>askQuorum(replyTo -> new VoteQuorum.UnregisterDevice(name, replyTo))
                 .thenApply(answer -> ToolAnswer.of(""));
     }
 

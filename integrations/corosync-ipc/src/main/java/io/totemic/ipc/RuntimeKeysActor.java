@@ -56,7 +56,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
             final ActorRef<Cmap.Command> cmap,
             final ActorRef<RingKnown> listener) {
         super(context);
-        news = new QuorumNews(node.journal().joins()::on);
+        news = new QuorumNews(node.services().journal().joins()::on);
         this.node = node;
         this.configuration = configuration;
         this.cmap = cmap;

@@ -87,11 +87,11 @@ final class ToolActor extends AbstractBehavior<Object> {
             final String prefix) {
         super(context);
         this.news = news;
-        budget = node.journal().host().clients();
+        budget = node.services().journal().host().clients();
         this.tools = tools;
         this.admission = admission;
         self = context.getSelf();
-        server = new ToolSocket(prefix, node.journal().host(), () -> self.tell(new Connecting()));
+        server = new ToolSocket(prefix, node.services().journal().host(), () -> self.tell(new Connecting()));
         node.quorum().subscribe(self.narrow());
     }
 

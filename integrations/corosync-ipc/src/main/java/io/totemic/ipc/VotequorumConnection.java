@@ -37,7 +37,8 @@ final class VotequorumConnection extends ClientConnection {
         super(context, channel);
         this.node = node;
         changes = new VoteChanges(node);
-        node.quorum().tell(new VoteQuorum.SubscribeToRings(context.getSelf().narrow()));
+        node.services()
+                .tellQuorum(new VoteQuorum.SubscribeToRings(context.getSelf().narrow()));
         node.quorum().subscribe(context.getSelf().narrow());
     }
 
@@ -126,7 +127,8 @@ final class VotequorumConnection extends ClientConnection {
             default ->
                 DeviceCalls.commandOf(request, getContext().getSelf().narrow())
                         .ifPresentOrElse(
-                                node.quorum()::tell, () -> respond(VotequorumMessages.done(ClientError.MESSAGE_ERROR)));
+                                node.services()::tellQuorum,
+                                () -> respond(VotequorumMessages.done(ClientError.MESSAGE_ERROR)));
         }
     }
 

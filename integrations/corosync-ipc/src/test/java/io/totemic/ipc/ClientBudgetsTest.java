@@ -107,7 +107,7 @@ final class ClientBudgetsTest {
                         PREFIX)
                 .toCompletableFuture()
                 .join();
-        budget = totemic.journal().host().clients();
+        budget = totemic.services().journal().host().clients();
     }
 
     @AfterAll

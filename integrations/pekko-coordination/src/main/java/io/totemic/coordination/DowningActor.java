@@ -133,7 +133,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                 })
                 .onMessage(VerdictReceived.class, m -> {
                     hasStarted = true;
-                    isQuorate = node.replicas().primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
+                    isQuorate = node.services().primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
                 })

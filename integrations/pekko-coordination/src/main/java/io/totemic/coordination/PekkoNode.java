@@ -49,8 +49,8 @@ final class PekkoNode implements Extension {
     /** The takeover delay at the start. Fails if the node cannot start, unless the application has started it. */
     CompletionStage<Duration> whenStarted() {
         return started.thenCompose(done -> node.takeoverDelay())
-                .exceptionallyCompose(
-                        failure -> node.startedWith().toCompletableFuture().isDone()
+                .exceptionallyCompose(failure ->
+                        node.services().startedWith().toCompletableFuture().isDone()
                                 ? node.takeoverDelay()
                                 : CompletableFuture.failedFuture(failure));
     }

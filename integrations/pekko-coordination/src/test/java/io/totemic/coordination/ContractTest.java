@@ -228,7 +228,7 @@ final class ContractTest {
         assertThat(left).failsWithin(Duration.ofMillis(2_500));
         unblocked.release();
         get(left);
-        assertThat(node.replicas().users().isLeftInUse()).isFalse();
+        assertThat(node.services().users().isLeftInUse()).isFalse();
     }
 
     @Test

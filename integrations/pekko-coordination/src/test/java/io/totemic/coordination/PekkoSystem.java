@@ -6,10 +6,9 @@ package io.totemic.coordination;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.NodeProbe;
+import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
-import io.totemic.node.InstrumentedStart;
 import io.totemic.protocol.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -57,11 +56,9 @@ final class PekkoSystem {
         number = config.getInt("totemic.node-id");
         system = ActorSystem.create("shop", BootstrapSetup.create(config).and(starvation));
         cluster = Cluster.get(system);
-        InstrumentedStart.start(
-                        totemic(),
-                        TotemicSettings.of(config),
-                        links -> new CuttableLinks(links, unheard, this::beforeTurn),
-                        NodeProbe.NONE)
+        Instrumentation.NONE
+                .aroundLinks(links -> new CuttableLinks(links, unheard, this::beforeTurn))
+                .start(totemic(), TotemicSettings.of(config))
                 .toCompletableFuture()
                 .join();
     }

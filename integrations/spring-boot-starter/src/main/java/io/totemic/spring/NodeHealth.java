@@ -17,9 +17,9 @@ record NodeHealth(String status, Map<String, ?> details) {
                 .filter(replica -> !replica.isServing())
                 .forEach(replica -> waiting.put(replica.group(), replica.reason()));
         final String whileRunning =
-                waiting.isEmpty() && !totemic.replicas().users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
+                waiting.isEmpty() && !totemic.services().users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
         return new NodeHealth(
-                totemic.replicas().users().hasEnded() ? "DOWN" : whileRunning,
+                totemic.services().users().hasEnded() ? "DOWN" : whileRunning,
                 Map.of("node", totemic.self().unsigned(), "waiting", waiting));
     }
 }

@@ -88,7 +88,7 @@ public class TotemicAutoConfiguration {
                                 AvailabilityChangeEvent.publish(ready.getApplicationContext(), LivenessState.BROKEN);
                             }
                         },
-                        totemic.callbacks());
+                        totemic.services().callbacks());
     }
 
     @Bean

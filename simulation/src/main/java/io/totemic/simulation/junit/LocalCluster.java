@@ -6,11 +6,10 @@ package io.totemic.simulation.junit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.NodeProbe;
+import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.embedded.EmbeddedNode;
-import io.totemic.node.InstrumentedStart;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.io.IOException;
@@ -140,12 +139,10 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     private CompletionStage<Done> startCuttable(final Totemic totemic, final NodeId self) {
         return CompletableFuture.completedFuture(totemic.system().settings().config())
                 .thenApply(TotemicSettings::of)
-                .thenCompose(settings -> InstrumentedStart.start(
-                        totemic,
-                        settings,
-                        links -> new PartitionedLinks(
-                                links, sender -> sender.equals(self) || areConnected.test(self, sender)),
-                        NodeProbe.NONE));
+                .thenCompose(settings -> Instrumentation.NONE
+                        .aroundLinks(links -> new PartitionedLinks(
+                                links, sender -> sender.equals(self) || areConnected.test(self, sender)))
+                        .start(totemic, settings));
     }
 
     private static String addressOf(final int id) {

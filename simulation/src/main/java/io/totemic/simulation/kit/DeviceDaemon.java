@@ -39,8 +39,9 @@ final class DeviceDaemon {
         this.node = node;
         this.server = server;
         answers = context.messageAdapter(VoteQuorum.DeviceAnswer.class, Answered::new);
-        node.quorum()
-                .tell(new VoteQuorum.SubscribeToRings(context.messageAdapter(VoteQuorum.RingBegun.class, Begun::new)));
+        node.services()
+                .tellQuorum(new VoteQuorum.SubscribeToRings(
+                        context.messageAdapter(VoteQuorum.RingBegun.class, Begun::new)));
     }
 
     static Behavior<Message> create(final TotemicNode node, final SimulatedQuorumDevice server) {
@@ -69,14 +70,14 @@ final class DeviceDaemon {
     private void call() {
         if (!isRegistered) {
             isCalling = true;
-            node.quorum().tell(new VoteQuorum.RegisterDevice(NAME, answers));
+            node.services().tellQuorum(new VoteQuorum.RegisterDevice(NAME, answers));
             return;
         }
         final SimulatedQuorumDevice.Vote vote = server.voteFor(node.self(), ring, isCasting);
         if (vote != SimulatedQuorumDevice.Vote.WAIT || isCasting) {
             isCalling = true;
             isCasting = vote != SimulatedQuorumDevice.Vote.WITHHOLD;
-            node.quorum().tell(new VoteQuorum.PollDevice(NAME, isCasting, ring.ringId(), answers));
+            node.services().tellQuorum(new VoteQuorum.PollDevice(NAME, isCasting, ring.ringId(), answers));
         }
     }
 }

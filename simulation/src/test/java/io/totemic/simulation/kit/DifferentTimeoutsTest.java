@@ -54,7 +54,7 @@ final class DifferentTimeoutsTest {
         if (cluster.random().nextInt(3) > 0) {
             final int tokenMs = TOKENS_MS.get(cluster.random().nextInt(TOKENS_MS.size()));
             cluster.await(
-                    cluster.totemic(node).reconfigure(ReconfigureTest.config(tokenMs, cluster.all())),
+                    cluster.totemic(node).services().reconfigure(ReconfigureTest.config(tokenMs, cluster.all())),
                     Duration.ofSeconds(1));
         }
     }

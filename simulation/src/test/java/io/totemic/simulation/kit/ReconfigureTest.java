@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.config.ClusterConfig;
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.junit.SimulatedTest;
 import java.time.Duration;
 
@@ -150,12 +150,12 @@ final class ReconfigureTest {
 
     private static void reconfigure(final SimulatedCluster cluster, final ClusterConfig next, final int... nodes) {
         for (final int node : nodes) {
-            cluster.await(cluster.totemic(node).reconfigure(next), SHORT);
+            cluster.await(cluster.totemic(node).services().reconfigure(next), SHORT);
         }
     }
 
     private static NodeSettings settings(final SimulatedCluster cluster, final int node) {
-        return cluster.await(cluster.totemic(node).settings(), SHORT);
+        return cluster.await(cluster.totemic(node).services().settings(), SHORT);
     }
 
     static ClusterConfig config(final int tokenMs, final NodeSet nodes) {

@@ -6,6 +6,7 @@ package io.totemic.benchmarks;
 
 import io.totemic.Replicas;
 import io.totemic.Totemic;
+import io.totemic.spi.ReplicaRegistry;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Scenario;
@@ -177,8 +178,10 @@ abstract class LargeStateScenario extends Scenario {
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(
                 answeredNs.orTimeout(CHANGE_LIMIT_S, TimeUnit.SECONDS).join() - joinedNs);
         final Replicas replicas = Totemic.get(systems.get(NODES)).replicas();
-        final Replicas.CaughtUp received =
-                replicas.lastCatchUp(replicas.status().get(0).group()).orElseThrow();
+        final ReplicaRegistry.CaughtUp received = replicas.resources()
+                .registry()
+                .lastCatchUp(replicas.status().get(0).group())
+                .orElseThrow();
         report().row(
                         "    a node that %s missed %,d calls with %,d bytes of data, and received %s of %,d bytes",
                         how,

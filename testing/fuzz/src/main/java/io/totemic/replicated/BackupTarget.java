@@ -4,12 +4,12 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Replicas;
 import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
 import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.core.Version;
+import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.FrozenState;
 import io.totemic.storage.Headroom;
 import java.io.ByteArrayInputStream;
@@ -46,9 +46,9 @@ public final class BackupTarget implements FuzzTarget {
         return List.of(bytesOf(List.of()), bytesOf(List.of(exported(), exported())));
     }
 
-    private static Replicas.Exported exported() {
+    private static ReplicaCommand.Exported exported() {
         final Headroom headroom = new Headroom(1 << 30);
-        return new Replicas.Exported(
+        return new ReplicaCommand.Exported(
                 Backup.labelOf("totemic.map/a", new Version(4, 8, 3, 7)).encode(),
                 new FrozenState(
                         () -> ByteSource.of(new byte[] {1, 2}),
@@ -61,7 +61,7 @@ public final class BackupTarget implements FuzzTarget {
                 2);
     }
 
-    private static byte[] bytesOf(final List<Replicas.Exported> states) {
+    private static byte[] bytesOf(final List<ReplicaCommand.Exported> states) {
         final ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (BackupWriter writer = new BackupWriter(1, states, List.of())) {
             for (Optional<byte[]> piece = writer.next(); piece.isPresent(); piece = writer.next()) {

@@ -214,7 +214,7 @@ final class CarefulFaults {
                 .filter(each -> !each.equals(node) && isKnowing.test(each))
                 // A node whose hand-over is slow still runs, but will take its state away.
                 .filter(each ->
-                        !cluster.totemic(each.value()).replicas().users().isLeaving())
+                        !cluster.totemic(each.value()).services().users().isLeaving())
                 .count();
         return left > cluster.all().size() / 2;
     }

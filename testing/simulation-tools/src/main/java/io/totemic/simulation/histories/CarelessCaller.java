@@ -66,12 +66,12 @@ final class CarelessCaller {
         this.node = node;
         random = cluster.random();
         downgrades = history.downgrades();
-        map = ReplicatedMap.of(node.spawn(ReplicatedMap.create(node, "it", settings), "map"));
+        map = ReplicatedMap.of(node.services().spawn(ReplicatedMap.create(node, "it", settings), "map"));
         openTable();
     }
 
     private void openTable() {
-        table = node.spawn(LockTable.create(node, "it"), "table");
+        table = node.services().spawn(LockTable.create(node, "it"), "table");
         locks = new Locks(table);
     }
 

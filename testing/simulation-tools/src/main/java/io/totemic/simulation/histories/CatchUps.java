@@ -4,12 +4,12 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.Replicas;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.ReplicaRegistry;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -26,7 +26,7 @@ final class CatchUps {
     private static final Capabilities EARLIER = Capabilities.OWN.minus(
             Capabilities.NONE.plus(Capability.LOG_TAILS.number()).plus(Capability.TURNS_AT_KEYS.number()));
 
-    private final Set<Replicas.CaughtUp> counted = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<ReplicaRegistry.CaughtUp> counted = Collections.newSetFromMap(new IdentityHashMap<>());
     private final SimulatedCluster cluster;
     private final String group;
     private final SortedMap<String, Long> counts;
@@ -54,7 +54,8 @@ final class CatchUps {
     void onServing(final NodeId node) {
         if (cluster.view(node.value()).isUp()) {
             cluster.totemic(node.value())
-                    .replicas()
+                    .services()
+                    .registry()
                     .lastCatchUp(group)
                     .filter(counted::add)
                     .ifPresent(how -> counts.merge(

@@ -188,7 +188,9 @@ final class LeaseHistory implements History {
 
     private void reload(final NodeId node) {
         prepare(node);
-        cluster.totemic(node.value()).reconfigure(cluster.host(node.value()).config());
+        cluster.totemic(node.value())
+                .services()
+                .reconfigure(cluster.host(node.value()).config());
     }
 
     /** Draws the file of a node, and the build of its next start. */

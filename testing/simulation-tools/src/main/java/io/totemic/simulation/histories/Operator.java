@@ -144,6 +144,7 @@ final class Operator {
                 reloaded = cluster.now();
                 reloader = anyOf(cluster.up().asList()).value();
                 reload = cluster.totemic(reloader)
+                        .services()
                         .reload()
                         .exceptionally(ended -> new ReloadResult.TryAgain(ended.getMessage()))
                         .toCompletableFuture();

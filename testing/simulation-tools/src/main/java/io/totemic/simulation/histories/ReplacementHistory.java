@@ -5,13 +5,13 @@
 package io.totemic.simulation.histories;
 
 import io.totemic.config.ClusterConfig;
-import io.totemic.node.NodeSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.StartRehearsal;
 import io.totemic.quorum.core.VoteChange;
+import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.NodeView;
 import io.totemic.simulation.histories.Replacement.Loss;
 import io.totemic.simulation.histories.Replacement.Options;
@@ -129,7 +129,7 @@ final class ReplacementHistory implements History {
         runFor(SETTLED);
         distribute(plan.lost());
         final ReloadResult result =
-                cluster.await(cluster.totemic(plan.lost().get(0)).reload(), LIMIT);
+                cluster.await(cluster.totemic(plan.lost().get(0)).services().reload(), LIMIT);
         check(result instanceof ReloadResult.Refused, "Quorum: the lost nodes may give up the others");
         final ClusterConfig old = configOf(plan.before());
         plan.lost().forEach(node -> cluster.host(node).edit(old));
@@ -157,10 +157,10 @@ final class ReplacementHistory implements History {
     private void reload(final List<Integer> nodes) {
         distribute(nodes);
         final int first = plan.survivors().get(0);
-        ReloadResult result = cluster.await(cluster.totemic(first).reload(), LIMIT);
+        ReloadResult result = cluster.await(cluster.totemic(first).services().reload(), LIMIT);
         if (result instanceof ReloadResult.Refused) {
             giveUp(commandIn(result.toString()));
-            result = cluster.await(cluster.totemic(first).reload(), LIMIT);
+            result = cluster.await(cluster.totemic(first).services().reload(), LIMIT);
         }
         check(result instanceof ReloadResult.Made, "Command: the reload ends with " + result);
     }

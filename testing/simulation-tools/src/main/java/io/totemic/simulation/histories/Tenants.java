@@ -178,9 +178,9 @@ final class Tenants {
             map = ReplicatedMap.of(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
             table = context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
-            totemic.quorum()
-                    .subscribeToRosters(context.messageAdapter(
-                            VoteQuorum.VerdictChanged.class, changed -> new OfQuorum(changed.status())));
+            totemic.services()
+                    .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
+                            VoteQuorum.VerdictChanged.class, changed -> new OfQuorum(changed.status()))));
             context.getSelf().tell(new Call());
         }
 

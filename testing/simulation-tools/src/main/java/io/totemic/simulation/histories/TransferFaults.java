@@ -87,7 +87,8 @@ final class TransferFaults {
     }
 
     private boolean isServing(final NodeId node) {
-        final List<SickNode> sick = cluster.totemic(node.value()).replicas().sickNodes();
+        final List<SickNode> sick =
+                cluster.totemic(node.value()).services().registry().sickNodes();
         if (!sick.isEmpty()) {
             throw cluster.failure("a long transfer is no sickness, but node " + node + " names " + sick, null);
         }

@@ -55,7 +55,7 @@ final class BlockedReplicaTest {
     }
 
     private List<SickNode> sickOn(final int node) {
-        return cluster.totemic(node).replicas().sickNodes();
+        return cluster.totemic(node).services().registry().sickNodes();
     }
 
     private String valueOn(final int node) {
@@ -123,7 +123,8 @@ final class BlockedReplicaTest {
 
             assertThat(sickOn(1)).containsExactly(blocked(3));
             assertThat(cluster.totemic(1)
-                            .replicas()
+                            .services()
+                            .registry()
                             .reasonOf("totemic.map/orders")
                             .orElseThrow())
                     .contains("node 3 has a replica that does not report");
@@ -170,7 +171,7 @@ final class BlockedReplicaTest {
     @Test
     void shouldHaveAnotherNodeSendTheStateIfACodecBlocks() {
         check(3, IN_MEMORY, () -> {
-            cluster.totemic(1).replicas().snapshotThreads(neverRun -> {});
+            cluster.totemic(1).services().resources().snapshotThreads(neverRun -> {});
             final ReplicatedMap<String, String> map = ReplicatedMap.open(cluster.totemic(1), "other", IN_MEMORY);
             ReplicatedMap.open(cluster.totemic(2), "other", IN_MEMORY);
             ReplicatedMap.open(cluster.totemic(3), "other", IN_MEMORY);
@@ -202,7 +203,8 @@ final class BlockedReplicaTest {
             cluster.unblockReplicas(3).runFor(A_WHILE);
 
             assertThat(cluster.totemic(3)
-                            .replicas()
+                            .services()
+                            .registry()
                             .reasonOf("totemic.map/orders")
                             .orElse("it serves"))
                     .contains("the most recent state was lost");

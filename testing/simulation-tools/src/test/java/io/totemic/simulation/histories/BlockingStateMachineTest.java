@@ -59,10 +59,14 @@ final class BlockingStateMachineTest {
                 return new Applied<>(state + amount, state + amount);
             }
         };
-        return node.spawn(
-                ReplicatedStateMachine.create(
-                        node, "sum", sum, ReplicationSettings.of(node.codecOf(Long.class), node.codecOf(Long.class))),
-                "sum");
+        return node.services()
+                .spawn(
+                        ReplicatedStateMachine.create(
+                                node,
+                                "sum",
+                                sum,
+                                ReplicationSettings.of(node.codecOf(Long.class), node.codecOf(Long.class))),
+                        "sum");
     }
 
     private static Answer<Long> add(final ActorRef<Command<Long, Long, Long>> replica, final long amount) {
@@ -81,7 +85,8 @@ final class BlockingStateMachineTest {
 
     private boolean allName(final SickNode... sick) {
         return cluster.nodes().stream()
-                .allMatch(node -> node.totemic().replicas().sickNodes().equals(List.of(sick)));
+                .allMatch(
+                        node -> node.totemic().services().registry().sickNodes().equals(List.of(sick)));
     }
 
     @Test

@@ -38,7 +38,7 @@ final class BudgetTest {
     private static void start(final SimulatedCluster cluster, final long... budgets) {
         cluster.start().awaitOneRing();
         for (int node = 1; node <= budgets.length; node++) {
-            cluster.totemic(node).replicas().stateBudget().limitTo(budgets[node - 1]);
+            cluster.totemic(node).services().budget().limitTo(budgets[node - 1]);
         }
     }
 
@@ -112,7 +112,7 @@ final class BudgetTest {
                 .runFor(A_WHILE)
                 .start(1)
                 .awaitRing(A_WHILE, 1, 2);
-        cluster.totemic(1).replicas().stateBudget().limitTo(100 * BUDGET);
+        cluster.totemic(1).services().budget().limitTo(100 * BUDGET);
 
         open(cluster, 1, "map");
 
@@ -169,7 +169,7 @@ final class BudgetTest {
     void shouldRefuseToOpenMoreMapsThanTheBudgetHolds(final SimulatedCluster cluster) {
         start(cluster, BUDGET);
         final List<Runnable> open = IntStream.range(0, 256)
-                .mapToObj(i -> cluster.totemic(1).replicas().expect("state " + i))
+                .mapToObj(i -> cluster.totemic(1).services().registry().expect("state " + i))
                 .toList();
 
         assertThatThrownBy(() -> open(cluster, 1, "one more"))

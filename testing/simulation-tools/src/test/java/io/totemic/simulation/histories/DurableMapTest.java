@@ -192,7 +192,7 @@ final class DurableMapTest {
         start();
         assertThat(whyNotReady(3)).startsWith("nodes 1 2 have no intact file, so the most recent state may be lost");
 
-        assertThat(await(cluster.totemic(3).replicas().begin(GROUP))).isTrue();
+        assertThat(await(cluster.totemic(3).replicas().forceRecovery(GROUP))).isTrue();
         assertThat(keysOn(1)).containsOnly("a");
     }
 
@@ -206,7 +206,7 @@ final class DurableMapTest {
         cluster.runFor(SOON);
         assertThat(whyNotReady(3)).contains("Replicas.forceRecovery");
 
-        assertThat(await(cluster.totemic(3).replicas().begin(GROUP))).isTrue();
+        assertThat(await(cluster.totemic(3).replicas().forceRecovery(GROUP))).isTrue();
         await(on(3).put("c", 3));
         assertThat(keysOn(3)).containsOnly("a", "c");
     }
@@ -323,7 +323,7 @@ final class DurableMapTest {
 
         cluster.kill(2).awaitOneRing().runFor(SOON);
         assertThat(whyNotReady(3)).contains("needs durable replicas on more than half of the nodes: 1 more");
-        assertThat(await(cluster.totemic(3).replicas().begin(GROUP))).isFalse();
+        assertThat(await(cluster.totemic(3).replicas().forceRecovery(GROUP))).isFalse();
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

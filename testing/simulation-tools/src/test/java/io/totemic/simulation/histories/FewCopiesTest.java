@@ -66,7 +66,7 @@ final class FewCopiesTest {
     void shouldServeFromOneCopyIfAnOperatorAcceptsThat(final SimulatedCluster simulated) {
         final ReplicatedMap<String, String> alone = leaveOneCopy(simulated).get(0);
 
-        assertThat(cluster.await(cluster.totemic(1).replicas().begin("totemic.map/orders"), LIMIT))
+        assertThat(cluster.await(cluster.totemic(1).replicas().forceRecovery("totemic.map/orders"), LIMIT))
                 .isTrue();
 
         assertThat(valueIn(alone)).isEqualTo("old");

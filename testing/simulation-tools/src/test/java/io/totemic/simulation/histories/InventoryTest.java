@@ -50,7 +50,7 @@ final class InventoryTest {
         start(cluster);
 
         final FileInventory inventory =
-                cluster.await(cluster.totemic(3).replicas().inventory(), SOON);
+                cluster.await(cluster.totemic(3).services().resources().inventory(), SOON);
 
         assertThat(inventory.files()).containsExactly(Map.entry(ORDERS, SimulatedCluster.nodes(1, 2)));
         assertThat(inventory.silent().isEmpty()).isTrue();
@@ -63,7 +63,7 @@ final class InventoryTest {
         cluster.act(new Action.SlowDisk(NodeId.of(2), Duration.ofMinutes(1).toNanos()));
 
         final CompletableFuture<FileInventory> inventory =
-                cluster.totemic(3).replicas().inventory();
+                cluster.totemic(3).services().resources().inventory();
         cluster.runFor(SOON).kill(2).runFor(Duration.ofSeconds(5));
         assertThat(inventory).isNotDone();
         deadlines.forEach(Runnable::run);

@@ -186,7 +186,8 @@ final class MapReleasesTest {
 
         cluster.runFor(SOON).await(map.destroy(), A_WHILE);
 
-        assertThat(cluster.await(cluster.totemic(3).replicas().files().names(), SOON))
+        assertThat(cluster.await(
+                        cluster.totemic(3).services().resources().files().names(), SOON))
                 .isEmpty();
     }
 

@@ -77,7 +77,7 @@ final class OtherLifeTest {
         cluster.start().await(maps.on(1).put("key", "old"), LIMIT);
         cluster.runFor(A_WHILE).kill(1, 2, 3, 4, 5).start(1, 2).runFor(A_WHILE);
         cluster.act(new Action.SetExpectedVotes(NodeId.of(1), 2)).runFor(A_WHILE);
-        cluster.await(cluster.totemic(1).replicas().begin("totemic.map/orders"), LIMIT);
+        cluster.await(cluster.totemic(1).replicas().forceRecovery("totemic.map/orders"), LIMIT);
         cluster.await(maps.on(1).put("key", "recovered"), LIMIT);
 
         cluster.runFor(A_WHILE).kill(1, 2).partition(nodes(1, 3, 4, 5)).start(1).runFor(Duration.ofMillis(100));

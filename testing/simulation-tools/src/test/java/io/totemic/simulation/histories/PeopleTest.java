@@ -74,7 +74,7 @@ final class PeopleTest {
 
     private ReloadResult reload(final ClusterFile file) {
         edit(file);
-        return cluster.await(cluster.totemic(file.votes().firstKey()).reload(), LIMIT);
+        return cluster.await(cluster.totemic(file.votes().firstKey()).services().reload(), LIMIT);
     }
 
     private void change(final int node, final Consumer<SortedMap<String, byte[]>> change) {
@@ -178,7 +178,7 @@ final class PeopleTest {
         edit(ClusterFile.of("shop", 2, 2, 2));
 
         assertThat(Stream.of(1, 2, 3)
-                        .map(node -> cluster.totemic(node).reload())
+                        .map(node -> cluster.totemic(node).services().reload())
                         .toList())
                 .allSatisfy(result -> assertThat(cluster.await(result, LIMIT)).isInstanceOf(ReloadResult.Made.class));
         cluster.kill(3);
@@ -208,7 +208,7 @@ final class PeopleTest {
         cluster.start(1, 2).runFor(A_WHILE).start(3);
         assertThat(complaintsOf(3)).contains("nodes 1 2 have no intact file");
 
-        cluster.await(cluster.totemic(3).replicas().begin("totemic.map/people"), LIMIT);
+        cluster.await(cluster.totemic(3).replicas().forceRecovery("totemic.map/people"), LIMIT);
         serve(1, 2, 3);
     }
 

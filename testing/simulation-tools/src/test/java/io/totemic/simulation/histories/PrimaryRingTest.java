@@ -147,6 +147,7 @@ final class PrimaryRingTest {
             cluster.crash(1, 2).start(1).runFor(A_WHILE);
             expectOnlyQuorate(1);
             cluster.totemic(1)
+                    .services()
                     .reconfigure(config(options + ", nodelist.node = [{ nodeid = 1, ring0_addr = \"127.0.0.1\" }]"));
             cluster.runFor(A_WHILE);
             expectPrimary(1);
@@ -161,6 +162,7 @@ final class PrimaryRingTest {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
             cluster.all().forEach(node -> cluster.totemic(node.value())
+                    .services()
                     .reconfigure(config(options + ", totem.token = 5000")));
             cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
             final CompletionStage<Attempt> early = new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO);
@@ -181,6 +183,7 @@ final class PrimaryRingTest {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
             cluster.all().forEach(node -> cluster.totemic(node.value())
+                    .services()
                     .reconfigure(config(options + ", totem.token = 5000")));
             final CompletionStage<Attempt> waiting =
                     new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));

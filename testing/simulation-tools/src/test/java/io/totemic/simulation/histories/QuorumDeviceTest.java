@@ -62,7 +62,7 @@ final class QuorumDeviceTest {
 
     private String reload(final int nodes, final String options) {
         edit(nodes, options);
-        return cluster.await(cluster.totemic(1).reload(), LIMIT).toString();
+        return cluster.await(cluster.totemic(1).services().reload(), LIMIT).toString();
     }
 
     private QuorumStatus status(final int node) {

@@ -7,7 +7,6 @@ package io.totemic.simulation.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.Replicas;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.replicated.Backup;
@@ -18,6 +17,7 @@ import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.FrozenState;
 import io.totemic.storage.RecordFile;
@@ -69,8 +69,8 @@ final class RestoredClusterTest {
 
     private Taken take(final Instant time, final String day) {
         cluster.await(maps.on(1).put("day", day), LIMIT);
-        final Replicas.Exported exported =
-                cluster.await(cluster.totemic(1).replicas().export(GROUP), LIMIT);
+        final ReplicaCommand.Exported exported =
+                cluster.await(cluster.totemic(1).services().registry().export(GROUP), LIMIT);
         try (FrozenState state = exported.state()) {
             return new Taken(
                     time,
@@ -98,7 +98,12 @@ final class RestoredClusterTest {
     }
 
     private String refusalOf(final int node) {
-        return cluster.runFor(A_WHILE).totemic(node).replicas().reasonOf(GROUP).orElse("it serves");
+        return cluster.runFor(A_WHILE)
+                .totemic(node)
+                .services()
+                .registry()
+                .reasonOf(GROUP)
+                .orElse("it serves");
     }
 
     private void assertServes(final String day, final int... nodes) {
@@ -127,9 +132,11 @@ final class RestoredClusterTest {
         cluster.start(3);
 
         assertServes("Monday", 1, 2, 3);
-        assertThat(List.of(1, 2, 3))
-                .allMatch(node ->
-                        cluster.totemic(node).replicas().lastCatchUp(GROUP).isEmpty());
+        assertThat(List.of(1, 2, 3)).allMatch(node -> cluster.totemic(node)
+                .services()
+                .registry()
+                .lastCatchUp(GROUP)
+                .isEmpty());
         cluster.crash(1, 2, 3).start(1, 2);
         assertServes("Monday", 1, 2);
     }

@@ -7,7 +7,6 @@ package io.totemic.simulation.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.PayloadCodec;
-import io.totemic.Replicas;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.NodeId;
@@ -21,6 +20,7 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.spi.ReplicaRegistry;
 import java.io.IOException;
 import java.time.Duration;
 import org.agrona.LangUtil;
@@ -117,7 +117,12 @@ final class ReturningNodeTest {
 
         simulated.runUntil(
                 "node 3 has caught up",
-                () -> simulated.totemic(3).replicas().lastCatchUp("it").isPresent(),
+                () -> simulated
+                        .totemic(3)
+                        .services()
+                        .registry()
+                        .lastCatchUp("it")
+                        .isPresent(),
                 Duration.ofSeconds(2));
     }
 
@@ -144,7 +149,8 @@ final class ReturningNodeTest {
                 .heal()
                 .runUntil("node 3 serves", cluster.totemic(3).replicas()::areServing, A_WHILE);
 
-        assertThat(cluster.totemic(3).replicas().lastCatchUp("it")).contains(new Replicas.CaughtUp(true, 7));
+        assertThat(cluster.totemic(3).services().registry().lastCatchUp("it"))
+                .contains(new ReplicaRegistry.CaughtUp(true, 7));
     }
 
     private record Register(Runnable onCommand) implements StateMachine<byte[], byte[], Integer> {
@@ -178,8 +184,11 @@ final class ReturningNodeTest {
     private void assertCaughtUpByTail() {
         assertThat(cluster.await(on(3).read(), Duration.ofSeconds(1)).startingWith("missed/"))
                 .hasSize(MISSED);
-        final Replicas.CaughtUp how =
-                cluster.totemic(3).replicas().lastCatchUp("totemic.map/it").orElseThrow();
+        final ReplicaRegistry.CaughtUp how = cluster.totemic(3)
+                .services()
+                .registry()
+                .lastCatchUp("totemic.map/it")
+                .orElseThrow();
         assertThat(how.isSnapshot()).isFalse();
         assertThat(how.bytes()).isBetween(1L * MISSED * VALUE_BYTES, 2L * MISSED * VALUE_BYTES);
     }

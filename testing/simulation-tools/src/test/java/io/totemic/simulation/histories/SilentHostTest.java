@@ -326,12 +326,12 @@ final class SilentHostTest {
         final ClusterConfig watching = new ClusterSettings(
                         3, new TreeMap<>(Map.of("token", "3650", Scenario.SILENCE, "900")), false)
                 .cluster();
-        cluster.totemic(1).reconfigure(watching);
-        cluster.totemic(2).reconfigure(watching);
+        cluster.totemic(1).services().reconfigure(watching);
+        cluster.totemic(2).services().reconfigure(watching);
         cluster.runFor(Duration.ofSeconds(1)).pause(3, Duration.ofSeconds(2));
         expectSameRingFor(Duration.ofSeconds(5));
 
-        cluster.totemic(3).reconfigure(watching);
+        cluster.totemic(3).services().reconfigure(watching);
         faultAt = cluster.runFor(Duration.ofSeconds(9)).crash(3).now();
         assertThat(msUntilLockMoves()).isLessThan(2000);
         expectHealthyHoldersToHaveContinued();

@@ -46,7 +46,7 @@ final class SmallHeapTest {
         confirmed.clear();
         mostBacklogBytes = 0;
         maps = cluster.openOnEach(node -> {
-            node.replicas().headroom(new Headroom(HEAP_BYTES));
+            node.services().resources().headroom(new Headroom(HEAP_BYTES));
             return IntStream.range(0, MAPS)
                     .mapToObj(map -> ReplicatedMap.open(node, "map " + map, DURABLE))
                     .toList();
@@ -82,7 +82,7 @@ final class SmallHeapTest {
     }
 
     private Headroom headroomOn(final int node) {
-        return cluster.totemic(node).replicas().headroom();
+        return cluster.totemic(node).services().resources().headroom();
     }
 
     private void assertComplete(final int node) {

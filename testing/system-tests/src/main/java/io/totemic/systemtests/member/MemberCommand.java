@@ -5,6 +5,7 @@
 package io.totemic.systemtests.member;
 
 import io.totemic.ByteGroup;
+import io.totemic.Instrumentation;
 import io.totemic.aeron.AeronLinks;
 import io.totemic.aeron.LinkCounters;
 import io.totemic.config.ClusterConfig;
@@ -88,7 +89,10 @@ public final class MemberCommand implements Callable<Integer> {
                 StateDirectory.of(config, self), self, config.totem().clusterName());
         NodeLogging.record(flightRecorder);
         node = RunningNode.start(
-                configFile, self, ManagementSettings.parse(http), this::around, trace.probeWith(flightRecorder));
+                configFile,
+                self,
+                ManagementSettings.parse(http),
+                Instrumentation.NONE.aroundLinks(this::around).withProbe(trace.probeWith(flightRecorder)));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node, trace, flightRecorder), "trace-end"));
         loop = RingLoop.of(node.system());
         recorder = new SequenceRecorder(nodeId, ownDelivered);
@@ -165,7 +169,8 @@ public final class MemberCommand implements Callable<Integer> {
                 Child.report("COUNTERS " + lossy.lostFrames() + " "
                         + loop.counters().parks() + " " + counters.get(LinkCounters.Counter.MALFORMED_DATAGRAMS));
             case "EXPECTED" -> node.totemic().quorum().setExpectedVotes(number(words[1]));
-            case "RELOAD" -> Child.report("RELOADED " + described(node.totemic().reload()));
+            case "RELOAD" ->
+                Child.report("RELOADED " + described(node.totemic().services().reload()));
             case "CHURN" ->
                 churn = node.system()
                         .systemActorOf(

@@ -76,6 +76,7 @@ public final class Application {
         return ConfigFactory.load(ConfigFactory.parseFile(configFile));
     }
 
+    @SuppressWarnings("deprecation") // this class also runs on the jars of releases that lack the new names
     private String answer(final String[] words) {
         try {
             return switch (words[0]) {

@@ -100,7 +100,8 @@ final class StatePageTest {
             for (int key = 0; key < 52; key++) {
                 payments.asMap().put("p" + key, "x".repeat(256 * 1024));
             }
-            final ClientBudget clients = node.totemic().journal().host().clients();
+            final ClientBudget clients =
+                    node.totemic().services().journal().host().clients();
             clients.open(ClientBudget.Use.MESSAGES).take(13L << 20);
             browser.await("#replicas", "13 of 14 MiB, nearly full", LIMIT_S);
             browser.await("#budget", "of 16 MiB, nearly full", LIMIT_S);

@@ -5,6 +5,7 @@
 package io.totemic.benchmarks.compare.member;
 
 import io.totemic.ByteGroup;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.NodeLogging;
 import io.totemic.daemon.RunningNode;
@@ -50,8 +51,11 @@ public final class TotemicMemberCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final ClusterConfig config = ClusterConfig.load(configFile);
         NodeLogging.configure(config.logging(), System.err);
-        final RunningNode node =
-                RunningNode.start(config, NodeId.of(nodeId), ManagementSettings.parse(http), this::timed);
+        final RunningNode node = RunningNode.start(
+                config,
+                NodeId.of(nodeId),
+                ManagementSettings.parse(http),
+                Instrumentation.NONE.aroundLinks(this::timed));
         final MemberLoop loop = new MemberLoop(nodeId);
         final ByteGroup group =
                 switch (listener) {

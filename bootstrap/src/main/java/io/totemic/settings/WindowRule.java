@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.node;
+package io.totemic.settings;
 
 /**
  * Calculates how many bytes a node may send in one visit of the token, and how many the link must buffer for a receiver

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.node;
+package io.totemic.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException.BadValue;

@@ -2,9 +2,8 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.node;
+package io.totemic.settings;
 
-import io.totemic.TotemicNode;
 import io.totemic.aeron.AeronLinks;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
@@ -114,7 +113,7 @@ public record NodeSettings(
      * Like {@link #of(ClusterConfig, NodeId, int)}, over a link that buffers only {@code windowBytes} for a receiver
      * that does not read.
      */
-    static NodeSettings of(
+    public static NodeSettings of(
             final ClusterConfig config, final NodeId self, final int maxFrameBytes, final int windowBytes) {
         final NodeConfig node = config.nodeList()
                 .find(self)
@@ -205,7 +204,7 @@ public record NodeSettings(
      * Why this node cannot have the address that {@code next} has for it; empty if it can, or if it has that address.
      * May block, see {@link AeronLinks#refusalOf}.
      */
-    Optional<String> addressRefusal(final ClusterConfig next, final LinkState state) {
+    public Optional<String> addressRefusal(final ClusterConfig next, final LinkState state) {
         return next.nodeList().find(self.nodeId()).flatMap(node -> next.links().all().stream()
                 .filter(link -> !isListening(node.addressOn(link.number()), link.port()))
                 .flatMap(link -> AeronLinks.refusalOf(
@@ -246,7 +245,7 @@ public record NodeSettings(
     }
 
     /** A new ring of the keys that this node seals and opens frames with; empty if frames are not encrypted. */
-    Optional<KeyRing> keyRing() {
+    public Optional<KeyRing> keyRing() {
         return protection.map(with -> {
             final List<Integer> live = KeyAgreement.liveAtStart(
                     with.keys().stream().map(ClusterKey::keyId).toList(), with.stored());
@@ -264,7 +263,7 @@ public record NodeSettings(
     /**
      * Length of the longest frame on any stream, envelope included. With a large {@code netmtu}, that is a data frame.
      */
-    int longestFrameBytes() {
+    public int longestFrameBytes() {
         return Math.max(LONGEST_SPLIT_FRAME_BYTES, longestDataFrameBytes());
     }
 
@@ -276,7 +275,7 @@ public record NodeSettings(
      * A copy with the nodes of another nodelist, which contains this node. Votes remain. That list has the addresses of
      * one link, so nodes keep those on the others, and new nodes have none there.
      */
-    NodeSettings withNodes(final List<Nodelist.Entry> nodelist) {
+    public NodeSettings withNodes(final List<Nodelist.Entry> nodelist) {
         final Map<NodeId, LinkAddresses> known = LinkPlan.of(links, configured).nodes();
         final LinkAddresses none = new LinkAddresses(List.of());
         // The others may have removed the lowest link.
@@ -321,25 +320,25 @@ public record NodeSettings(
     }
 
     /** The nodelist, as other nodes receive it. */
-    List<Nodelist.Entry> nodelist() {
+    public List<Nodelist.Entry> nodelist() {
         return configured.stream()
                 .map(node -> new Nodelist.Entry(node.nodeId(), node.address(), node.name()))
                 .toList();
     }
 
     /** Host name or address literal of each node. */
-    SortedMap<NodeId, String> addresses() {
+    public SortedMap<NodeId, String> addresses() {
         return addresses(configured);
     }
 
-    static SortedMap<NodeId, String> addresses(final List<NodeConfig> nodes) {
+    public static SortedMap<NodeId, String> addresses(final List<NodeConfig> nodes) {
         final TreeMap<NodeId, String> addresses = new TreeMap<>();
         nodes.forEach(node -> addresses.put(node.nodeId(), node.address()));
         return addresses;
     }
 
     /** The settings of the lease, while the consensus timeout of {@code applied} is in force. */
-    LeaseSettings lease(final MembershipSettings applied) {
+    public LeaseSettings lease(final MembershipSettings applied) {
         // A node may receive its last token one hold later than those that stay.
         return new LeaseSettings(
                 self.nodeId(),
@@ -352,17 +351,17 @@ public record NodeSettings(
     }
 
     /** A turn of the ring loop that takes longer counts as a pause. */
-    long lateTurnNs() {
+    public long lateTurnNs() {
         return Math.min(membership.tokenNs() / 5, silenceNs > 0 ? silenceNs / 2 : Long.MAX_VALUE);
     }
 
     /** See {@link io.totemic.Replicas#timeLimit()}. */
-    Duration replicaLimit() {
+    public Duration replicaLimit() {
         return Duration.ofNanos(silenceNs > 0 ? silenceNs : membership.consensusNs());
     }
 
-    /** See {@link TotemicNode#takeoverDelay()}. */
-    Duration takeoverDelay() {
+    /** See {@code TotemicNode.takeoverDelay}. */
+    public Duration takeoverDelay() {
         return Duration.ofNanos(membership.tokenNs() + membership.consensusNs());
     }
 

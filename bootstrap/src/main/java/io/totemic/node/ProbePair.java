@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.journal;
+package io.totemic.node;
 
 import io.totemic.NodeProbe;
 import io.totemic.membership.core.MembershipStep;

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.node;
+package io.totemic.settings;
 
 import io.totemic.protocol.Capabilities;
 
@@ -11,10 +11,10 @@ import io.totemic.protocol.Capabilities;
  * new build behaves like an older one; with numbers that are not assigned yet, an upgrade to a later build can be
  * tested.
  */
-final class ClaimedCapabilities {
+public final class ClaimedCapabilities {
 
     /** System property: capability numbers separated by commas, or {@code none}. */
-    static final String PROPERTY = "totemic.capabilities";
+    public static final String PROPERTY = "totemic.capabilities";
 
     private ClaimedCapabilities() {}
 

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.node;
+package io.totemic.settings;
 
 import io.totemic.aeron.AeronLinkSettings;
 import io.totemic.aeron.DataDestination;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 
 /** Derives the settings of a node's link from the configuration of the cluster. */
-final class LinkSettings {
+public final class LinkSettings {
 
     private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
 
@@ -25,7 +25,7 @@ final class LinkSettings {
 
     private LinkSettings() {}
 
-    static AeronLinkSettings of(final ClusterConfig config, final NodeId self) {
+    public static AeronLinkSettings of(final ClusterConfig config, final NodeId self) {
         final int port = config.totem().mcastPort();
         final int netmtu = config.totem().netmtuBytes();
         // A frame has at least this length. If packets are shorter, it takes several, each with headers of its own.

@@ -1,0 +1,195 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.node;
+
+import io.totemic.calls.ApplicationSide;
+import io.totemic.calls.Callbacks;
+import io.totemic.config.ClusterConfig;
+import io.totemic.cpg.Cpg;
+import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.RingId;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.quorum.VoteQuorum;
+import io.totemic.settings.NodeSettings;
+import io.totemic.spi.NodeResources;
+import io.totemic.spi.NodeServices;
+import io.totemic.totem.reload.Reloading;
+import io.totemic.totem.reload.core.ReloadResult;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Passes the requests of services and tools to the protocol actors of one node. */
+final class ServicesFacade implements NodeServices {
+    private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
+    private final NodeRequests requests;
+    private final QuorumFacade quorum;
+    private final ApplicationSide application;
+    private final NodeResources resources;
+    private final NodeJournal journal = new NodeJournal();
+    private final CompletableFuture<ClusterConfig> startedWith = new CompletableFuture<>();
+
+    ServicesFacade(
+            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
+            final NodeRequests requests,
+            final QuorumFacade quorum,
+            final ApplicationSide application,
+            final NodeResources resources) {
+        this.protocolActors = protocolActors;
+        this.requests = requests;
+        this.quorum = quorum;
+        this.application = application;
+        this.resources = resources;
+    }
+
+    /** The start of a real node begins. A simulated node has no sockets, and never gets here. */
+    void onStart(final ClusterConfig config) {
+        startedWith.complete(config);
+    }
+
+    boolean hasStarted() {
+        return protocolActors.isDone() && !protocolActors.isCompletedExceptionally();
+    }
+
+    @Override
+    public CompletionStage<ClusterConfig> startedWith() {
+        return startedWith.minimalCompletionStage();
+    }
+
+    @Override
+    public NodeResources resources() {
+        return resources;
+    }
+
+    @Override
+    public NodeJournal journal() {
+        return journal;
+    }
+
+    @Override
+    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
+        return application.spawn(behavior, name, props);
+    }
+
+    @Override
+    public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
+        return application.spawn(behavior, name);
+    }
+
+    @Override
+    public Executor callbacks() {
+        return Callbacks.of(application.system());
+    }
+
+    @Override
+    public void watchMember(final GroupMember member, final Runnable action) {
+        protocolActors.getNow(null).cpg().tell(new Cpg.WatchMember(member, action));
+    }
+
+    @Override
+    public CompletionStage<NodeSettings> settings() {
+        return requests.request((started, settings) -> started.guardian().tell(new NodeGuardian.GetSettings(settings)));
+    }
+
+    @Override
+    public CompletionStage<ReloadResult> reload() {
+        return reload("");
+    }
+
+    /** Makes all members change to {@code proposal}, or reload their files if it is empty. */
+    CompletionStage<ReloadResult> reload(final String proposal) {
+        return requests.request((started, result) -> started.reloads()
+                .tell(new Reloading.Reload(
+                        proposal,
+                        application.spawn(
+                                Behaviors.receiveMessage(answer -> {
+                                    result.complete(answer);
+                                    return Behaviors.stopped();
+                                }),
+                                "totemic-reload-question"))));
+    }
+
+    /** This node has changed its settings without the others. */
+    void forgetReloads() {
+        if (hasStarted()) {
+            protocolActors.getNow(null).reloads().tell(new Reloading.ChangedAlone());
+        }
+    }
+
+    @Override
+    public CompletionStage<Done> reconfigure(final ClusterConfig next) {
+        return requests.request(
+                (started, changed) -> started.guardian().tell(new NodeGuardian.Reconfigure(next, changed)));
+    }
+
+    @Override
+    public void readmit() {
+        if (hasStarted()) {
+            protocolActors.getNow(null).guardian().tell(new NodeGuardian.Readmit());
+        }
+    }
+
+    @Override
+    public CompletionStage<String> refusalOf(final ClusterConfig next) {
+        if (!startedWith.isDone()) {
+            return quorum.refusalOf(next);
+        }
+        return refusalByRing(next)
+                .thenCombineAsync(
+                        settings(),
+                        (refusal, settings) -> refusal.isEmpty()
+                                ? settings.addressRefusal(next, journal.host().links())
+                                        .map(reason ->
+                                                "node " + settings.membership().self() + " " + reason)
+                                        .orElse("")
+                                : refusal,
+                        application.system().dispatchers().lookup(DispatcherSelector.blocking()));
+    }
+
+    /** Like {@link #refusalOf}, but without trying a new address of this node, which may block. */
+    CompletionStage<String> refusalByRing(final ClusterConfig next) {
+        return quorum.refusalOf(next)
+                .thenCombine(
+                        settings(),
+                        (refusal, running) -> refusal.isEmpty()
+                                ? LinkRemoval.refusal(
+                                        running, next, journal.host().links())
+                                : refusal);
+    }
+
+    @Override
+    public CompletionStage<Done> tellQuorum(final VoteQuorum.Command command) {
+        return quorum.tell(command);
+    }
+
+    @Override
+    public <T> CompletionStage<T> askQuorum(final Function<ActorRef<T>, VoteQuorum.Command> question) {
+        return quorum.ask(question);
+    }
+
+    @Override
+    public PrimaryRule primaryRule() {
+        return protocolActors.getNow(null).lease().primaryRule();
+    }
+
+    @Override
+    public Duration replicaDeadline() {
+        return hasStarted() ? protocolActors.getNow(null).replicaLimit().get() : Duration.ZERO;
+    }
+
+    @Override
+    public void renewRing(final RingId ring) {
+        protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring));
+    }
+}

@@ -1,0 +1,121 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spi;
+
+import io.totemic.budget.StateBudget;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.Openers;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeConfig;
+import io.totemic.protocol.NodeSet;
+import io.totemic.storage.FileInventory;
+import io.totemic.storage.Headroom;
+import io.totemic.storage.LifeStore;
+import io.totemic.storage.RecordFiles;
+import io.totemic.storage.StateDirectory;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** The files, memory and threads that all services on one node share. Safe from any thread. */
+public final class NodeResources {
+    private final NodeUsers users = new NodeUsers();
+    private final Openers openers = new Openers();
+    private final RecordFiles files = new RecordFiles();
+    private final StateBudget budget = new StateBudget();
+    private final ReplicaRegistry registry = new ReplicaRegistry(budget);
+    private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
+    private volatile LifeStore lives = LifeStore.NONE;
+    private volatile NodeSet configured = NodeSet.EMPTY;
+    private volatile Supplier<CompletableFuture<FileInventory>> inventory =
+            () -> CompletableFuture.completedFuture(FileInventory.EMPTY);
+    private volatile Executor snapshotThreads;
+
+    /**
+     * For a node that stores the lives of its replicas in {@code lives}.
+     *
+     * @param configured the configured nodes of the cluster
+     */
+    public static NodeResources of(final LifeStore lives, final NodeSet configured) {
+        final NodeResources resources = new NodeResources();
+        resources.lives = lives;
+        resources.configured = configured;
+        return resources;
+    }
+
+    /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
+    public void open(final ClusterConfig config, final StateDirectory directory, final Executor blocking) {
+        lives = directory.stored().lives();
+        configured = NodeSet.copyOf(
+                config.nodeList().nodes().stream().map(NodeConfig::nodeId).toList());
+        directory.mount(files, blocking);
+    }
+
+    /** The memory that the replicas on this node share. */
+    public StateBudget budget() {
+        return budget;
+    }
+
+    /** Sets what encodes and decodes snapshots, so that this takes time in a simulation. */
+    public void snapshotThreads(final Executor threads) {
+        snapshotThreads = threads;
+    }
+
+    /** Empty for {@code totemic.snapshot-dispatcher}. */
+    public Optional<Executor> snapshotThreads() {
+        return Optional.ofNullable(snapshotThreads);
+    }
+
+    /** Sets the headroom for replicas that start later, so that a simulation does not depend on its own heap. */
+    public void headroom(final Headroom other) {
+        headroom = other;
+    }
+
+    /** The memory in which replicas load, store and send their states. */
+    public Headroom headroom() {
+        return headroom;
+    }
+
+    /** What must hear that this node leaves or ends. */
+    public NodeUsers users() {
+        return users;
+    }
+
+    /** What opens each durable state only once. */
+    public Openers openers() {
+        return openers;
+    }
+
+    /** Stores the lives of the replicas on this node. */
+    public LifeStore lives() {
+        return lives;
+    }
+
+    /** The files of the durable replicas on this node. */
+    public RecordFiles files() {
+        return files;
+    }
+
+    /** Sets what asks the members of the ring for their state files. */
+    public void inventory(final Supplier<CompletableFuture<FileInventory>> question) {
+        inventory = question;
+    }
+
+    /** Asks the members of the ring for their state files. The caller needs a timeout, since there may be no ring. */
+    public CompletableFuture<FileInventory> inventory() {
+        return inventory.get();
+    }
+
+    /** The configured nodes of the cluster. */
+    public NodeSet configured() {
+        return configured;
+    }
+
+    /** The replicas that run on this node. */
+    public ReplicaRegistry registry() {
+        return registry;
+    }
+}

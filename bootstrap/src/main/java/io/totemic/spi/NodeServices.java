@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spi;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.budget.StateBudget;
+import io.totemic.calls.NodeUsers;
+import io.totemic.config.ClusterConfig;
+import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.RingId;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.quorum.VoteQuorum;
+import io.totemic.settings.NodeSettings;
+import io.totemic.totem.reload.core.ReloadResult;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+
+/** What services and tools use of a node, real or simulated, beside its API. Safe from any thread. */
+@InternalApi
+public interface NodeServices {
+    NodeResources resources();
+
+    default ReplicaRegistry registry() {
+        return resources().registry();
+    }
+
+    default StateBudget budget() {
+        return resources().budget();
+    }
+
+    default NodeUsers users() {
+        return resources().users();
+    }
+
+    /** Spawns an actor that belongs to the node, and to no actor of the application. */
+    <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
+
+    /** The same, on another dispatcher if the node has several. */
+    <M> ActorRef<M> spawn(Behavior<M> behavior, String name, Props props);
+
+    /** The threads on which application code is called back. */
+    Executor callbacks();
+
+    /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
+    void watchMember(GroupMember member, Runnable action);
+
+    /** What has happened on this node recently. */
+    NodeJournal journal();
+
+    /** The settings with which this node now runs. */
+    CompletionStage<NodeSettings> settings();
+
+    /**
+     * Makes all members of the ring reload their configuration files. Either all of them change at the same place in
+     * the order, or none does.
+     */
+    CompletionStage<ReloadResult> reload();
+
+    /**
+     * Changes this node to what {@code next} says of everything that can change while a node runs; see
+     * {@link NodeSettings#changedTo}. Completes when the protocol actors have been told. Changes only this node: the
+     * caller sees to it that the members of the ring agree.
+     */
+    CompletionStage<Done> reconfigure(ClusterConfig next);
+
+    /**
+     * Why the members of the ring could not change to {@code next} now, for example because they would lose quorum;
+     * empty if they could. Changes nothing.
+     */
+    CompletionStage<String> refusalOf(ClusterConfig next);
+
+    /** The configuration with which a real node is started; completes when the start begins. */
+    CompletionStage<ClusterConfig> startedWith();
+
+    /** Sends a command to the votequorum actor, once the node has started. */
+    CompletionStage<Done> tellQuorum(VoteQuorum.Command command);
+
+    /** The same for a command that has an answer. */
+    <T> CompletionStage<T> askQuorum(Function<ActorRef<T>, VoteQuorum.Command> question);
+
+    /** Which rings are primary. Known when the node has started. */
+    PrimaryRule primaryRule();
+
+    /** How long a replica may keep others waiting: {@code totemic.silence} if that is set, else {@code consensus}. */
+    Duration replicaDeadline();
+
+    /** Lets banned nodes return, because a replica cannot decide without them. */
+    void readmit();
+
+    /** Ends this ring, because a replica cannot continue on it but could on the next one. */
+    void renewRing(RingId ring);
+}

@@ -1,0 +1,322 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spi;
+
+import io.totemic.budget.StateBudget;
+import io.totemic.cpg.core.CpgMessage;
+import io.totemic.inspection.Content;
+import io.totemic.protocol.SickNode;
+import io.totemic.spi.ReplicaCommand.Depart;
+import io.totemic.spi.ReplicaCommand.Export;
+import io.totemic.spi.ReplicaCommand.Exported;
+import io.totemic.spi.ReplicaCommand.ForceRecovery;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The replicas that run on one node: their status, and the way to send them commands. Safe from any thread. */
+public final class ReplicaRegistry {
+    /** Whether the replica of a group executes commands. {@code reason} says why it does not, for people. */
+    public record Status(String group, boolean isServing, String reason) {}
+
+    /** A replica as operators see it. {@code isDurable} is empty for one that has failed, or has not started. */
+    public record Inspection(Status status, Optional<Boolean> isDurable, Content content) {}
+
+    /** What a replica has received because it lagged behind: a snapshot, or the entries that it had missed. */
+    public record CaughtUp(boolean isSnapshot, long bytes) {}
+
+    /** Keeps a group from counting as serving while its replica serves, but the service on top of it does not yet. */
+    public final class Delay implements AutoCloseable {
+        private final String group;
+        private volatile String reason;
+
+        private Delay(final String group, final String reason) {
+            this.group = group;
+            this.reason = reason;
+        }
+
+        /** Updates why the service does not serve; empty if it does. */
+        public void because(final String now) {
+            reason = now;
+        }
+
+        private Status applyTo(final Status status) {
+            final String now = reason;
+            return status.isServing() && status.group().equals(group) && !now.isEmpty()
+                    ? new Status(group, false, now)
+                    : status;
+        }
+
+        @Override
+        public void close() {
+            delays.remove(this);
+        }
+    }
+
+    /** The registration of one replica; closed when the replica ends. */
+    public final class Registration implements AutoCloseable {
+        private final long number;
+        private final ActorRef<ReplicaCommand> replica;
+        private volatile Status status;
+        private volatile boolean needsFile;
+        private volatile boolean mayBeSecond;
+        private volatile boolean isClosing;
+        private volatile CaughtUp caughtUp;
+        private volatile List<SickNode> sick = List.of();
+        private volatile List<SickNode> stalled = List.of();
+        private volatile Consumer<Runnable> departureDeadline = giveUp -> {};
+        private volatile Optional<Boolean> isDurable = Optional.empty();
+        private volatile Supplier<Content> content = Content.Opaque::new;
+        private final CompletableFuture<Done> closed = new CompletableFuture<>();
+
+        private Registration(final long number, final String group, final ActorRef<ReplicaCommand> replica) {
+            this.number = number;
+            this.replica = replica;
+            status = new Status(group, false, "it has just started");
+        }
+
+        /** Updates whether the replica serves, and the reason if it does not. */
+        public void status(final boolean isServing, final String reason) {
+            status = new Status(status.group(), isServing, reason);
+        }
+
+        /** Updates which nodes this replica knows to be sick. */
+        public void sickNodes(final List<SickNode> now) {
+            sick = List.copyOf(now);
+        }
+
+        /** Updates the finding that this replica itself does not respond; empty if it does. */
+        public void stalled(final List<SickNode> now) {
+            stalled = now;
+        }
+
+        /** Sets what runs its argument when a node that leaves has waited long enough for this replica. */
+        public void onDeparture(final Consumer<Runnable> deadline) {
+            departureDeadline = deadline;
+        }
+
+        private Status status() {
+            return stalled.isEmpty() ? status : new Status(status.group(), false, "the replica does not respond");
+        }
+
+        /** The replica needs the file of its group, which has one user at a time. */
+        public void onFileNeeded(final boolean wasUsedBefore) {
+            needsFile = true;
+            mayBeSecond = wasUsedBefore;
+        }
+
+        /** Whether an earlier replica on this node has that file, and is not about to give it up. */
+        public boolean isSecond() {
+            return mayBeSecond
+                    && registrations.values().stream()
+                            .anyMatch(other -> other.number < number
+                                    && other.needsFile
+                                    && !other.isClosing
+                                    && other.status.group().equals(status.group()));
+        }
+
+        /** Notes how the replica has caught up. */
+        public void onCaughtUp(final CaughtUp how) {
+            caughtUp = how;
+        }
+
+        /** Updates what operators see. */
+        public void show(final boolean isNowDurable, final Supplier<Content> now) {
+            isDurable = Optional.of(isNowDurable);
+            content = now;
+        }
+
+        /** The replica has failed. That is its status until another replica of its group starts. */
+        public void fail(final String reason) {
+            failures.put(status.group(), reason);
+            status(false, reason);
+        }
+
+        private CompletableFuture<?> depart() {
+            final CompletableFuture<Done> gone = new CompletableFuture<>();
+            replica.tell(new Depart(gone));
+            departureDeadline.accept(() -> gone.complete(Done.getInstance()));
+            return CompletableFuture.anyOf(gone, closed);
+        }
+
+        @Override
+        public void close() {
+            registrations.remove(number);
+            closed.complete(Done.getInstance());
+        }
+    }
+
+    private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
+
+    private final List<String> expected = new CopyOnWriteArrayList<>();
+    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final AtomicLong numbers = new AtomicLong();
+    private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
+    private final StateBudget budget;
+
+    ReplicaRegistry(final StateBudget budget) {
+        this.budget = budget;
+    }
+
+    /** The status of all replicas, sorted by group. */
+    public List<Status> status() {
+        final Set<String> absent = new TreeSet<>(expected);
+        absent.addAll(failures.keySet());
+        final List<Status> all = new ArrayList<>();
+        registrations.values().stream()
+                .filter(registration -> !registration.isSecond())
+                .forEach(registration -> all.add(registration.status()));
+        all.forEach(status -> absent.remove(status.group()));
+        absent.forEach(group ->
+                all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
+        delays.forEach(delay -> all.replaceAll(delay::applyTo));
+        return all.stream().sorted(Comparator.comparing(Status::group)).toList();
+    }
+
+    /** One replica of each group, sorted by group. */
+    public List<Inspection> inspect() {
+        final Map<String, Inspection> all = new TreeMap<>();
+        status().forEach(status ->
+                all.put(status.group(), new Inspection(status, Optional.empty(), new Content.Opaque())));
+        oldestByGroup()
+                .forEach((group, each) ->
+                        all.put(group, new Inspection(each.status(), each.isDurable, each.content.get())));
+        return List.copyOf(all.values());
+    }
+
+    /** Sends {@link Export}. The caller needs a timeout, since a replica may end before it reads that. */
+    public CompletableFuture<Exported> export(final String group) {
+        final Registration registration = oldestByGroup().get(group);
+        if (registration == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("it is closed"));
+        }
+        final Export export = new Export(new CompletableFuture<>());
+        registration.replica.tell(export);
+        return export.records();
+    }
+
+    private Map<String, Registration> oldestByGroup() {
+        final Map<String, Registration> oldest = new TreeMap<>();
+        new TreeMap<>(registrations).values().forEach(each -> oldest.putIfAbsent(each.status.group(), each));
+        return oldest;
+    }
+
+    /** The nodes whose replicas hold up those on this node, or are left out by them; sorted, and each finding once. */
+    public List<SickNode> sickNodes() {
+        return registrations.values().stream()
+                .flatMap(registration -> Stream.concat(registration.sick.stream(), registration.stalled.stream()))
+                .distinct()
+                .sorted(Comparator.comparing(SickNode::node).thenComparing(SickNode::symptom))
+                .toList();
+    }
+
+    /** Whether the actor with this path is one of the replicas. */
+    public boolean runsIn(final ActorPath actor) {
+        // A replica registers a message adapter, which is its child.
+        return registrations.values().stream()
+                .anyMatch(registration -> registration.replica.path().parent().equals(actor));
+    }
+
+    /** Sends {@link ForceRecovery}. Answers false if this node has no replica of the group. */
+    public CompletionStage<Boolean> forceRecovery(final String group) {
+        for (final Registration registration : registrations.values()) {
+            if (registration.status.group().equals(group)) {
+                final CompletableFuture<Boolean> isNeeded = new CompletableFuture<>();
+                registration.replica.tell(new ForceRecovery(isNeeded));
+                return isNeeded.applyToEither(registration.closed.thenApply(done -> false), Function.identity());
+            }
+        }
+        return CompletableFuture.completedFuture(false);
+    }
+
+    /** Completes when other nodes have the state of all replicas, or when the time limit for that has expired. */
+    public CompletionStage<Void> handOver() {
+        return CompletableFuture.allOf(
+                registrations.values().stream().map(Registration::depart).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /**
+     * From now on this group counts as not serving whenever no replica of it is registered.
+     *
+     * @return ends that, and forgets a failure of the replica
+     * @throws IllegalArgumentException if no group can have this name
+     */
+    public Runnable expect(final String group) {
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
+            throw new IllegalArgumentException("the name in " + group
+                    + " has half of a surrogate pair, which cannot be sent: cut names between code points");
+        }
+        final int excessBytes = group.getBytes(StandardCharsets.UTF_8).length - CpgMessage.GROUP_NAME_MAX_BYTES;
+        if (excessBytes > 0) {
+            throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");
+        }
+        budget.checkRoomToOpen(expected.size());
+        expected.add(group);
+        final AtomicBoolean isExpected = new AtomicBoolean(true);
+        return () -> {
+            if (isExpected.getAndSet(false)) {
+                expected.remove(group);
+                failures.remove(group);
+            }
+        };
+    }
+
+    /** Registers a service that needs more than its replica to serve, at first for this reason. */
+    public Delay delay(final String group, final String reason) {
+        final Delay delay = new Delay(group, reason);
+        delays.add(delay);
+        return delay;
+    }
+
+    /** Why the replica of this group does not serve; empty if it does, or if there is none. */
+    public Optional<String> reasonOf(final String group) {
+        return status().stream()
+                .filter(status ->
+                        status.group().equals(group) && !status.reason().isEmpty())
+                .map(Status::reason)
+                .findFirst();
+    }
+
+    /** How the replica of this group has last caught up; empty if it never had to. */
+    public Optional<CaughtUp> lastCatchUp(final String group) {
+        return Optional.ofNullable(oldestByGroup().get(group)).map(each -> each.caughtUp);
+    }
+
+    /** The replica that this actor has spawned will stop soon, so another one of its group may wait for its file. */
+    public void onClosing(final ActorPath owner) {
+        // A replica registers a message adapter, which is its child.
+        registrations.values().stream()
+                .filter(registration ->
+                        registration.replica.path().parent().parent().equals(owner))
+                .forEach(registration -> registration.isClosing = true);
+    }
+
+    /** Registers a replica that has started. */
+    public Registration register(final String group, final ActorRef<ReplicaCommand> replica) {
+        final Registration registration = new Registration(numbers.incrementAndGet(), group, replica);
+        registrations.put(registration.number, registration);
+        failures.remove(group);
+        return registration;
+    }
+}
