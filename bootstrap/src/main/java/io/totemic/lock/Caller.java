@@ -9,7 +9,7 @@ import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
-import io.totemic.lock.LockTable.Withdraw;
+import io.totemic.lock.TableSignal.Withdraw;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.Absences;
@@ -123,7 +123,7 @@ final class Caller {
     /** Shares the lock from now on. Completes when readers are admitted, or when that will take longer. */
     Future<Done> downgrade() {
         isDowngrading = true;
-        table.tell(new LockTable.Downgrade(this));
+        table.tell(new TableSignal.Downgrade(this));
         return CompletableFuture.anyOf(downgradeOver, over).thenApply(either -> Done.getInstance());
     }
 

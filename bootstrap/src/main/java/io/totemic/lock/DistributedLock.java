@@ -6,15 +6,12 @@ package io.totemic.lock;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.lock.core.LockState;
 import io.totemic.protocol.NodeId;
-import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -60,7 +57,7 @@ public final class DistributedLock {
     private DistributedLock() {}
 
     /** The messages of the lock on each node. */
-    public sealed interface Command {}
+    public sealed interface Command permits Acquire, Release, Subscribe, LockSignal {}
 
     /**
      * Requests the lock. The owner is notified of everything that happens to its request, until it receives
@@ -81,29 +78,11 @@ public final class DistributedLock {
      */
     public record Subscribe(ActorRef<State> subscriber) implements Command {}
 
-    record ClientEnded(ActorRef<?> client) implements Command {}
-
-    record StoodAside() implements Command {}
-
-    record Viewed(Observation<LockState> observation) implements Command {}
-
-    record Leaving() implements Command {}
-
-    record Receipt(ActorIdentity receipt) implements Command {}
-
-    record StopAfter(Optional<ActorRef<?>> user) implements Command {}
-
     /** Stops the lock of this node, but not before this actor has stopped. */
     @InternalApi
     public static Command stopAfter(final Optional<ActorRef<?>> user) {
-        return new StopAfter(user);
+        return new LockSignal.StopAfter(user);
     }
-
-    record Watched(RingWatch.Signal signal) implements Command {}
-
-    record Compare() implements Command {}
-
-    record Answered(long requestNumber, boolean isDone) implements Command {}
 
     /**
      * What a node knows of the lock.

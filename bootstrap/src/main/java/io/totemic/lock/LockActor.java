@@ -7,22 +7,22 @@ package io.totemic.lock;
 import io.totemic.TotemicNode;
 import io.totemic.calls.WholeSteps;
 import io.totemic.lock.DistributedLock.Acquire;
-import io.totemic.lock.DistributedLock.Answered;
-import io.totemic.lock.DistributedLock.ClientEnded;
 import io.totemic.lock.DistributedLock.Command;
-import io.totemic.lock.DistributedLock.Compare;
 import io.totemic.lock.DistributedLock.Event;
 import io.totemic.lock.DistributedLock.Granted;
-import io.totemic.lock.DistributedLock.Leaving;
 import io.totemic.lock.DistributedLock.Lost;
-import io.totemic.lock.DistributedLock.Receipt;
 import io.totemic.lock.DistributedLock.Release;
 import io.totemic.lock.DistributedLock.Released;
 import io.totemic.lock.DistributedLock.State;
-import io.totemic.lock.DistributedLock.StopAfter;
 import io.totemic.lock.DistributedLock.Suspended;
-import io.totemic.lock.DistributedLock.Viewed;
-import io.totemic.lock.DistributedLock.Watched;
+import io.totemic.lock.LockSignal.Answered;
+import io.totemic.lock.LockSignal.ClientEnded;
+import io.totemic.lock.LockSignal.Compare;
+import io.totemic.lock.LockSignal.Leaving;
+import io.totemic.lock.LockSignal.Receipt;
+import io.totemic.lock.LockSignal.StopAfter;
+import io.totemic.lock.LockSignal.Viewed;
+import io.totemic.lock.LockSignal.Watched;
 import io.totemic.lock.core.LockEffect;
 import io.totemic.lock.core.LockRequests;
 import io.totemic.lock.core.LockState;
@@ -103,7 +103,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         this.timers = timers;
         watch = new RingWatch<>(node, delay, timers, Watched::new);
         final ActorRef<Command> self = context.getSelf();
-        absences = new Absences(() -> self.tell(new DistributedLock.StoodAside()));
+        absences = new Absences(() -> self.tell(new LockSignal.StoodAside()));
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,
@@ -130,7 +130,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
                 .onMessage(Viewed.class, m -> onObserved(m.observation()))
-                .onMessage(DistributedLock.StoodAside.class, m -> {
+                .onMessage(LockSignal.StoodAside.class, m -> {
                     watch.onOwnReplicaAside();
                     return observed == null ? this : onObserved(observed);
                 })

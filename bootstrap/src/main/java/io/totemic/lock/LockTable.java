@@ -5,17 +5,12 @@
 package io.totemic.lock;
 
 import io.totemic.TotemicNode;
-import io.totemic.calls.PendingCalls;
-import io.totemic.lock.core.TableState;
 import io.totemic.protocol.NodeId;
-import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -70,7 +65,7 @@ public final class LockTable {
     }
 
     /** The messages of the table on each node. */
-    public sealed interface Command {}
+    public sealed interface Command permits Acquire, Release, GetState, TableSignal {}
 
     /**
      * Requests a lock. The owner is notified of everything that happens to its request, until it receives
@@ -110,45 +105,6 @@ public final class LockTable {
             Objects.requireNonNull(key, "key");
         }
     }
-
-    /** With {@code isDeadline}, the request ends with its patience, even if the table is starting. */
-    record Call(Caller caller, Mode mode, Duration patience, boolean isDeadline) implements Command {}
-
-    record Withdraw(Caller caller) implements Command {}
-
-    record CallState(String key, Consumer<State> client) implements Command {}
-
-    record Attach(PendingCalls calls) implements Command {}
-
-    record Leaving() implements Command {}
-
-    record Close(PendingCalls calls) implements Command {}
-
-    record CloseDue() implements Command {}
-
-    record Departed() implements Command {}
-
-    record Receipt(ActorIdentity receipt) implements Command {}
-
-    record OwnerEnded(ActorRef<Event> owner) implements Command {}
-
-    record StoodAside() implements Command {}
-
-    record Viewed(Observation<TableState> observation) implements Command {}
-
-    record Watched(RingWatch.Signal signal) implements Command {}
-
-    record Compare() implements Command {}
-
-    record Timeout(long requestNumber, Duration restForAnswer) implements Command {}
-
-    record AnswerDue(long requestNumber) implements Command {}
-
-    record Downgrade(Caller caller) implements Command {}
-
-    record PatienceOver(long requestNumber) implements Command {}
-
-    record Answered(long requestNumber, TableState.Outcome outcome) implements Command {}
 
     /**
      * What a node knows of a lock.

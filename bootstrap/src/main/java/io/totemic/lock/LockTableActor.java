@@ -10,29 +10,29 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.WholeSteps;
 import io.totemic.lock.LockTable.Acquire;
-import io.totemic.lock.LockTable.AnswerDue;
-import io.totemic.lock.LockTable.Answered;
-import io.totemic.lock.LockTable.Attach;
-import io.totemic.lock.LockTable.Call;
-import io.totemic.lock.LockTable.Close;
-import io.totemic.lock.LockTable.CloseDue;
 import io.totemic.lock.LockTable.Command;
-import io.totemic.lock.LockTable.Compare;
-import io.totemic.lock.LockTable.Departed;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.GetState;
-import io.totemic.lock.LockTable.Leaving;
 import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.LockTable.OwnerEnded;
-import io.totemic.lock.LockTable.PatienceOver;
 import io.totemic.lock.LockTable.Reason;
-import io.totemic.lock.LockTable.Receipt;
 import io.totemic.lock.LockTable.Release;
-import io.totemic.lock.LockTable.Viewed;
-import io.totemic.lock.LockTable.Watched;
-import io.totemic.lock.LockTable.Withdraw;
 import io.totemic.lock.LockTableMachine.Change;
 import io.totemic.lock.LockTableMachine.Kind;
+import io.totemic.lock.TableSignal.AnswerDue;
+import io.totemic.lock.TableSignal.Answered;
+import io.totemic.lock.TableSignal.Attach;
+import io.totemic.lock.TableSignal.Call;
+import io.totemic.lock.TableSignal.Close;
+import io.totemic.lock.TableSignal.CloseDue;
+import io.totemic.lock.TableSignal.Compare;
+import io.totemic.lock.TableSignal.Departed;
+import io.totemic.lock.TableSignal.Leaving;
+import io.totemic.lock.TableSignal.OwnerEnded;
+import io.totemic.lock.TableSignal.PatienceOver;
+import io.totemic.lock.TableSignal.Receipt;
+import io.totemic.lock.TableSignal.Viewed;
+import io.totemic.lock.TableSignal.Watched;
+import io.totemic.lock.TableSignal.Withdraw;
 import io.totemic.lock.core.TableEffect;
 import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableRequests;
@@ -153,7 +153,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         readiness = node.services().registry().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
         holders = new Holders(context, node, new Leaving(), Receipt::new);
         final ActorRef<Command> self = context.getSelf();
-        absences = new Absences(() -> self.tell(new LockTable.StoodAside()));
+        absences = new Absences(() -> self.tell(new TableSignal.StoodAside()));
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,
@@ -232,17 +232,17 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             onAnswered(answered);
         } else if (message instanceof Viewed viewed) {
             onObserved(viewed.observation());
-        } else if (message instanceof LockTable.StoodAside) {
+        } else if (message instanceof TableSignal.StoodAside) {
             watch.onOwnReplicaAside();
             Optional.ofNullable(observed).ifPresent(this::onObserved);
         } else if (message instanceof Watched watched) {
             watch.on(watched.signal());
             onNews();
-        } else if (message instanceof LockTable.Timeout timeout) {
+        } else if (message instanceof TableSignal.Timeout timeout) {
             onTimeout(timeout);
         } else if (message instanceof AnswerDue due) {
             onAnswerDue(due.requestNumber());
-        } else if (message instanceof LockTable.Downgrade downgrade) {
+        } else if (message instanceof TableSignal.Downgrade downgrade) {
             onDowngrade(downgrade.caller());
         } else if (message instanceof PatienceOver over) {
             requests.onPatienceOver(over.requestNumber(), effects);
@@ -253,7 +253,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             requests.comparePostponed(effects);
         } else if (message instanceof GetState get) {
             get.replyTo().tell(stateOf(get.key()));
-        } else if (message instanceof LockTable.CallState get) {
+        } else if (message instanceof TableSignal.CallState get) {
             get.client().accept(stateOf(get.key()));
         } else if (message instanceof Call call) {
             onCall(call);
@@ -374,7 +374,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
             timers.startSingleTimer(
                     number,
-                    isShort ? new LockTable.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new AnswerDue(number),
+                    isShort ? new TableSignal.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new AnswerDue(number),
                     isPatient ? patience : ANSWERED_WITHIN);
         }
         return number;
@@ -384,7 +384,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         return patience != null && patience.compareTo(PATIENCE_MAX) < 0;
     }
 
-    private void onTimeout(final LockTable.Timeout timeout) {
+    private void onTimeout(final TableSignal.Timeout timeout) {
         final long number = timeout.requestNumber();
         timers.startSingleTimer(number, new AnswerDue(number), timeout.restForAnswer());
         requests.onTimeout(number, effects);

@@ -11,11 +11,11 @@ import io.totemic.calls.Grant;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
-import io.totemic.lock.LockTable.Attach;
-import io.totemic.lock.LockTable.Close;
 import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
+import io.totemic.lock.TableSignal.Attach;
+import io.totemic.lock.TableSignal.Close;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
@@ -243,7 +243,7 @@ public final class Locks implements AutoCloseable {
             final boolean isDeadline) {
         final Caller caller = new Caller(table, key, calls, call);
         call.reply().onAbandoned(caller::release);
-        table.tell(new LockTable.Call(caller, mode, patience, isDeadline));
+        table.tell(new TableSignal.Call(caller, mode, patience, isDeadline));
     }
 
     /** Whether the request was refused because no lock will ever be granted here again. */
@@ -295,7 +295,7 @@ public final class Locks implements AutoCloseable {
         return calls.call(
                 0,
                 (cause, explanation) -> new LockTable.State(Role.SUSPENDED, List.of(), 0),
-                call -> table.tell(new LockTable.CallState(key, state -> call.answer(() -> state))));
+                call -> table.tell(new TableSignal.CallState(key, state -> call.answer(() -> state))));
     }
 
     /** Whether this was closed, or its table has stopped. */

@@ -62,7 +62,7 @@ final class Destruction<K, V> {
                 refused.incrementAndGet();
             }
         });
-        timers.startSingleTimer(new ReplicatedMap.DestroyDue<>(), ASKED_AGAIN_AFTER);
+        timers.startSingleTimer(new MapSignal.DestroyDue<>(), ASKED_AGAIN_AFTER);
     }
 
     void onEnded(final String reason) {

@@ -103,7 +103,7 @@ final class MapCalls<K, V> {
 
     void close(final String reason) {
         if (pending.refuse(reason)) {
-            actor.tell(new ReplicatedMap.Close<>());
+            actor.tell(new MapSignal.Close<>());
         }
         onClose.run();
     }
@@ -114,7 +114,7 @@ final class MapCalls<K, V> {
                 0,
                 (cause, explanation) ->
                         explanation.equals(Observation.DESTROYED) ? Done.getInstance() : failing.of(cause, explanation),
-                call -> actor.tell(new ReplicatedMap.Destroy<>(call)));
+                call -> actor.tell(new MapSignal.Destroy<>(call)));
     }
 
     Reply<Optional<Entry<V>>> get(final K key) {
@@ -145,7 +145,7 @@ final class MapCalls<K, V> {
             return pending.call(
                     0,
                     Refusals.fallback(Reason.NOT_READY),
-                    call -> actor.tell(new ReplicatedMap.CallRead<>(
+                    call -> actor.tell(new MapSignal.CallRead<>(
                             false, call.reply(), reply -> call.answer(() -> result.apply(orThrow(reply))))));
         }
         final Reply<T> reply = new Reply<>();
@@ -179,7 +179,7 @@ final class MapCalls<K, V> {
         return pending.call(
                 encoded == null ? 0 : encoded.bytes(),
                 Refusals.fallback(Reason.UNKNOWN),
-                call -> actor.tell(new ReplicatedMap.CallWrite<K, V>(
+                call -> actor.tell(new MapSignal.CallWrite<K, V>(
                         encoded == null ? encode : known -> encoded,
                         false,
                         call.reply(),
@@ -201,7 +201,7 @@ final class MapCalls<K, V> {
                     0,
                     Refusals.<Entry<V>>fallback(Reason.UNKNOWN),
                     call -> actor.tell(
-                            new ReplicatedMap.CallUpdate<>(encoded, call.reply(), new Update<>(call, decide, null))));
+                            new MapSignal.CallUpdate<>(encoded, call.reply(), new Update<>(call, decide, null))));
         });
     }
 

@@ -4,8 +4,8 @@
  */
 package io.totemic.map;
 
+import io.totemic.map.MapSignal.ForgetDue;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.ReplicatedMap.ForgetDue;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;

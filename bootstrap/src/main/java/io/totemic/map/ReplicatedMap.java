@@ -7,17 +7,11 @@ package io.totemic.map;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
-import io.totemic.calls.Reply;
 import io.totemic.calls.WholeSteps;
-import io.totemic.map.core.Change;
-import io.totemic.map.core.Claim;
 import io.totemic.map.core.MapResult;
-import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
@@ -28,13 +22,11 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -80,7 +72,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
     static final String GROUP_PREFIX = "totemic.map/";
 
     /** The messages of the map on each node, for clients that are actors. */
-    public sealed interface Command<K, V> {}
+    public sealed interface Command<K, V> permits WriteAll, Read, ReadLocal, Watch, MapSignal {}
 
     /** Makes all changes if all their conditions hold, otherwise none. */
     public record WriteAll<K, V>(List<Write<K, V>> writes, ActorRef<WriteReply<K, V>> replyTo)
@@ -103,58 +95,6 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
             Objects.requireNonNull(watcher, "watcher");
         }
     }
-
-    /** A caller gives up by completing {@code interest}, as in the next two messages. */
-    record CallWrite<K, V>(
-            Function<EntryCodec<K, V>, EncodedWrites> writes,
-            boolean isBlocking,
-            Reply<?> interest,
-            Consumer<WriteOutcome> client)
-            implements Command<K, V> {}
-
-    record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
-            implements Command<K, V> {}
-
-    record CallUpdate<K, V>(Supplier<EncodedKey> key, Reply<?> interest, Update<?> update) implements Command<K, V> {}
-
-    record Decided<K, V>(Update<?> update, long number, Change change) implements Command<K, V> {}
-
-    record Withdraw<K, V>(Runnable expiry) implements Command<K, V> {}
-
-    record UpdateDue<K, V>(Patience.Due due) implements Command<K, V> {}
-
-    record GateDue<K, V>(Patience.Due due, boolean isFinal) implements Command<K, V> {}
-
-    record TurnOver<K, V>(Claim claim) implements Command<K, V> {}
-
-    record Attach<K, V>(MapCalls<K, V> handle) implements Command<K, V> {}
-
-    record Close<K, V>() implements Command<K, V> {}
-
-    record Destroy<K, V>(PendingCalls.Call<Done> call) implements Command<K, V> {}
-
-    record DestroyDue<K, V>() implements Command<K, V> {}
-
-    record Drained<K, V>() implements Command<K, V> {}
-
-    record Departed<K, V>() implements Command<K, V> {}
-
-    record ForRepeater<K, V>(Repeater.Signal<MapState, MapResult> signal) implements Command<K, V> {}
-
-    record Receipt<K, V>(ActorIdentity receipt) implements Command<K, V> {}
-
-    record ReadAnswered<K, V>(long lastAsked, ReplicatedStateMachine.Answer<MapState> answer, BooleanSupplier isLatest)
-            implements Command<K, V> {}
-
-    record ReadAgain<K, V>() implements Command<K, V> {}
-
-    record ReadDue<K, V>(Patience.Due due) implements Command<K, V> {}
-
-    record TickDue<K, V>() implements Command<K, V> {}
-
-    record ForgetDue<K, V>() implements Command<K, V> {}
-
-    record WatcherEnded<K, V>(ActorRef<Event<K, V>> watcher) implements Command<K, V> {}
 
     /** The answer to {@link WriteAll}. */
     public sealed interface WriteReply<K, V> {}
@@ -213,7 +153,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
             final Runnable onClose) {
         this.actor = actor;
         calls = new MapCalls<>(actor, codec, timeout, onClose);
-        calls.pending().connect(actor, new Attach<>(calls), MapCalls.STOPPED);
+        calls.pending().connect(actor, new MapSignal.Attach<>(calls), MapCalls.STOPPED);
     }
 
     /**

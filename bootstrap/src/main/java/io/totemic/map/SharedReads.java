@@ -5,11 +5,11 @@
 package io.totemic.map;
 
 import io.totemic.calls.PendingCalls;
+import io.totemic.map.MapSignal.ReadAgain;
+import io.totemic.map.MapSignal.ReadAnswered;
+import io.totemic.map.MapSignal.ReadDue;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.NotDone;
-import io.totemic.map.ReplicatedMap.ReadAgain;
-import io.totemic.map.ReplicatedMap.ReadAnswered;
-import io.totemic.map.ReplicatedMap.ReadDue;
 import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;

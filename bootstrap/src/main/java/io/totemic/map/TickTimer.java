@@ -5,8 +5,8 @@
 package io.totemic.map;
 
 import io.totemic.calls.SchedulerClock;
+import io.totemic.map.MapSignal.TickDue;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.ReplicatedMap.TickDue;
 import io.totemic.map.core.GuardInterval;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;

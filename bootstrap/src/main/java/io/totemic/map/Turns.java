@@ -4,8 +4,8 @@
  */
 package io.totemic.map;
 
+import io.totemic.map.MapSignal.TurnOver;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.ReplicatedMap.TurnOver;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Claim;
 import java.time.Duration;

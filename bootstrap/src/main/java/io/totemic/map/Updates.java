@@ -5,10 +5,10 @@
 package io.totemic.map;
 
 import io.totemic.calls.SchedulerClock;
+import io.totemic.map.MapSignal.Decided;
+import io.totemic.map.MapSignal.UpdateDue;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.ReplicatedMap.Decided;
 import io.totemic.map.ReplicatedMap.NotDone;
-import io.totemic.map.ReplicatedMap.UpdateDue;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Claim;

@@ -5,8 +5,8 @@
 package io.totemic.map;
 
 import io.totemic.calls.PendingCalls;
+import io.totemic.map.MapSignal.GateDue;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.ReplicatedMap.GateDue;
 import io.totemic.map.core.Claim;
 import io.totemic.replicated.Patience;
 import java.time.Duration;

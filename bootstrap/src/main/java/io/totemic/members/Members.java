@@ -4,13 +4,10 @@
  */
 package io.totemic.members;
 
-import io.totemic.Group;
-import io.totemic.GroupEvent;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.WholeSteps;
-import io.totemic.config.NodeConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
@@ -24,7 +21,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -60,7 +56,7 @@ public final class Members implements AutoCloseable {
     static final String STOPPED = "the members of this node are closed";
 
     /** The messages of the actor on each node. */
-    public sealed interface Command {}
+    public sealed interface Command permits Describe, GetView, Subscribe, MembersSignal {}
 
     /** Replaces the attributes of this node. */
     public record Describe(Map<String, String> attributes) implements Command {
@@ -78,28 +74,6 @@ public final class Members implements AutoCloseable {
             Objects.requireNonNull(subscriber, "subscriber");
         }
     }
-
-    record Call(PendingCalls.Call<View> call) implements Command {}
-
-    record Withdraw(PendingCalls.Call<View> call) implements Command {}
-
-    record Attach(PendingCalls calls) implements Command {}
-
-    record Close() implements Command {}
-
-    record Ended(String reason) implements Command {}
-
-    record Receipt(ActorIdentity receipt) implements Command {}
-
-    record Started(NodeConfig self) implements Command {}
-
-    record Joined(Group<Introduction> group) implements Command {}
-
-    record EventReceived(GroupEvent<Introduction> event) implements Command {}
-
-    record Introduce() implements Command {}
-
-    record SubscriberEnded(ActorRef<View> subscriber) implements Command {}
 
     /**
      * The nodes of a ring.
@@ -143,7 +117,7 @@ public final class Members implements AutoCloseable {
 
     private Members(final ActorRef<Command> actor) {
         this.actor = actor;
-        calls.connect(actor, new Attach(calls), STOPPED);
+        calls.connect(actor, new MembersSignal.Attach(calls), STOPPED);
     }
 
     /** Takes part with these attributes, until it is closed. Open it once on each node. */
@@ -187,8 +161,8 @@ public final class Members implements AutoCloseable {
                     throw new IllegalStateException(explanation);
                 },
                 call -> {
-                    call.reply().onAbandoned(() -> actor.tell(new Withdraw(call)));
-                    actor.tell(new Call(call));
+                    call.reply().onAbandoned(() -> actor.tell(new MembersSignal.Withdraw(call)));
+                    actor.tell(new MembersSignal.Call(call));
                 });
     }
 
@@ -223,6 +197,6 @@ public final class Members implements AutoCloseable {
     @Override
     public void close() {
         calls.stop(STOPPED);
-        actor.tell(new Close());
+        actor.tell(new MembersSignal.Close());
     }
 }

@@ -22,7 +22,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** Requests the parts of one {@link ClusterView} from three protocol actors, passes on the complete view and stops. */
-final class ViewCollector extends AbstractBehavior<Object> {
+final class ViewCollector extends AbstractBehavior<ViewCollector.Part> {
+    sealed interface Part {}
+
+    private record OfMembership(MembershipStatus status) implements Part {}
+
+    private record OfTracker(TrackerStatus status) implements Part {}
+
+    private record OfQuorum(QuorumStatus status) implements Part {}
 
     private final NodeSettings settings;
     private final FrameCounters counters;
@@ -31,7 +38,7 @@ final class ViewCollector extends AbstractBehavior<Object> {
     private TrackerStatus trackerStatus;
     private QuorumStatus quorum;
 
-    static Behavior<Object> create(
+    static Behavior<Part> create(
             final NodeSettings settings,
             final FrameCounters counters,
             final ActorRef<MembershipActor.Command> membership,
@@ -39,16 +46,16 @@ final class ViewCollector extends AbstractBehavior<Object> {
             final ActorRef<VoteQuorum.Command> votequorum,
             final Consumer<ClusterView> onView) {
         return Behaviors.setup(context -> {
-            final ActorRef<Object> self = context.getSelf();
-            membership.tell(new MembershipActor.GetStatus(self.narrow()));
-            tracker.tell(new TrackerCommand.GetStatus(self.narrow()));
-            votequorum.tell(new VoteQuorum.GetStatus(self.narrow()));
+            membership.tell(
+                    new MembershipActor.GetStatus(context.messageAdapter(MembershipStatus.class, OfMembership::new)));
+            tracker.tell(new TrackerCommand.GetStatus(context.messageAdapter(TrackerStatus.class, OfTracker::new)));
+            votequorum.tell(new VoteQuorum.GetStatus(context.messageAdapter(QuorumStatus.class, OfQuorum::new)));
             return new ViewCollector(context, settings, counters, onView);
         });
     }
 
     private ViewCollector(
-            final ActorContext<Object> context,
+            final ActorContext<Part> context,
             final NodeSettings settings,
             final FrameCounters counters,
             final Consumer<ClusterView> onView) {
@@ -59,24 +66,24 @@ final class ViewCollector extends AbstractBehavior<Object> {
     }
 
     @Override
-    public Receive<Object> createReceive() {
+    public Receive<Part> createReceive() {
         return newReceiveBuilder()
-                .onMessage(MembershipStatus.class, status -> {
-                    membershipStatus = status;
+                .onMessage(OfMembership.class, part -> {
+                    membershipStatus = part.status;
                     return handOverWhenComplete();
                 })
-                .onMessage(TrackerStatus.class, status -> {
-                    trackerStatus = status;
+                .onMessage(OfTracker.class, part -> {
+                    trackerStatus = part.status;
                     return handOverWhenComplete();
                 })
-                .onMessage(QuorumStatus.class, status -> {
-                    quorum = status;
+                .onMessage(OfQuorum.class, part -> {
+                    quorum = part.status;
                     return handOverWhenComplete();
                 })
                 .build();
     }
 
-    private Behavior<Object> handOverWhenComplete() {
+    private Behavior<Part> handOverWhenComplete() {
         if (membershipStatus == null || trackerStatus == null || quorum == null) {
             return this;
         }

@@ -6,12 +6,12 @@ package io.totemic.replicated;
 
 import io.totemic.UnsendableMessageException;
 import io.totemic.protocol.Effects;
+import io.totemic.replicated.ReplicaSignal.CallExecute;
+import io.totemic.replicated.ReplicaSignal.CallInOrder;
+import io.totemic.replicated.ReplicaSignal.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
-import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
-import io.totemic.replicated.ReplicatedStateMachine.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;

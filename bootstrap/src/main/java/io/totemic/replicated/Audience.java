@@ -6,11 +6,11 @@ package io.totemic.replicated;
 
 import io.totemic.calls.Receipts;
 import io.totemic.calls.Subscribers;
+import io.totemic.replicated.ReplicaSignal.Observe;
+import io.totemic.replicated.ReplicaSignal.Receipt;
+import io.totemic.replicated.ReplicaSignal.SubscriberEnded;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.Observe;
-import io.totemic.replicated.ReplicatedStateMachine.Receipt;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
-import io.totemic.replicated.ReplicatedStateMachine.SubscriberEnded;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;

@@ -6,11 +6,11 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.protocol.NodeSet;
+import io.totemic.replicated.ReplicaSignal.Erased;
+import io.totemic.replicated.ReplicaSignal.ErasureOverdue;
+import io.totemic.replicated.ReplicaSignal.EventReceived;
+import io.totemic.replicated.ReplicaSignal.NodeEnded;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.Erased;
-import io.totemic.replicated.ReplicatedStateMachine.ErasureOverdue;
-import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
-import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
 import io.totemic.replicated.core.Erasure;
 import java.time.Duration;
 import java.util.List;

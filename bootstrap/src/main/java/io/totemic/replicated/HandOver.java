@@ -4,8 +4,8 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.replicated.ReplicaSignal.HandOverDue;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.replicated.ReplicaSignal.LifeStored;
+import io.totemic.replicated.ReplicaSignal.WriteLifeAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
-import io.totemic.replicated.ReplicatedStateMachine.WriteLifeAgain;
 import io.totemic.storage.LifeStore;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;

@@ -13,15 +13,15 @@ import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.RepeatableMachine.Numbered;
 import io.totemic.replicated.RepeatableMachine.Remembered;
 import io.totemic.replicated.RepeatableMachine.Result;
+import io.totemic.replicated.ReplicaSignal.CallExecute;
+import io.totemic.replicated.ReplicaSignal.CallInOrder;
+import io.totemic.replicated.ReplicaSignal.CallRead;
+import io.totemic.replicated.ReplicaSignal.Observe;
+import io.totemic.replicated.ReplicaSignal.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
-import io.totemic.replicated.ReplicatedStateMachine.CallInOrder;
-import io.totemic.replicated.ReplicatedStateMachine.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
-import io.totemic.replicated.ReplicatedStateMachine.Observe;
-import io.totemic.replicated.ReplicatedStateMachine.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
@@ -330,7 +330,7 @@ public final class Repeater<S, C, R, M> {
     /** Asks all replicas to erase their state. The replica passes on why it could not ask, or else nothing. */
     public void destroy(final Consumer<String> refusal) {
         send();
-        replica.tell(new ReplicatedStateMachine.Destroy<>(refusal));
+        replica.tell(new ReplicaSignal.Destroy<>(refusal));
     }
 
     /** Passes a command of the node on to the replica. */

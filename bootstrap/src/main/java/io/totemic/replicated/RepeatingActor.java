@@ -4,10 +4,10 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.replicated.ReplicatedStateMachine.CallExecute;
+import io.totemic.replicated.ReplicaSignal.CallExecute;
+import io.totemic.replicated.ReplicaSignal.ForRepeater;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
-import io.totemic.replicated.ReplicatedStateMachine.ForRepeater;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;

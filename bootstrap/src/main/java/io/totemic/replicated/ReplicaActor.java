@@ -11,29 +11,29 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.group.MemberEvent;
-import io.totemic.replicated.ReplicatedStateMachine.CallRead;
-import io.totemic.replicated.ReplicatedStateMachine.ChangeOver;
+import io.totemic.replicated.ReplicaSignal.CallRead;
+import io.totemic.replicated.ReplicaSignal.ChangeOver;
+import io.totemic.replicated.ReplicaSignal.Destroy;
+import io.totemic.replicated.ReplicaSignal.EventReceived;
+import io.totemic.replicated.ReplicaSignal.Fenced;
+import io.totemic.replicated.ReplicaSignal.FileWritten;
+import io.totemic.replicated.ReplicaSignal.Gathered;
+import io.totemic.replicated.ReplicaSignal.HandOverDue;
+import io.totemic.replicated.ReplicaSignal.Joined;
+import io.totemic.replicated.ReplicaSignal.LeasesDue;
+import io.totemic.replicated.ReplicaSignal.LifeStored;
+import io.totemic.replicated.ReplicaSignal.NodeEnded;
+import io.totemic.replicated.ReplicaSignal.OfNode;
+import io.totemic.replicated.ReplicaSignal.Probe;
+import io.totemic.replicated.ReplicaSignal.QuorumChanged;
+import io.totemic.replicated.ReplicaSignal.Sent;
+import io.totemic.replicated.ReplicaSignal.SnapshotStep;
+import io.totemic.replicated.ReplicaSignal.TickDue;
+import io.totemic.replicated.ReplicaSignal.WriteAgain;
+import io.totemic.replicated.ReplicaSignal.WriteLifeAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.Destroy;
-import io.totemic.replicated.ReplicatedStateMachine.EventReceived;
-import io.totemic.replicated.ReplicatedStateMachine.Fenced;
-import io.totemic.replicated.ReplicatedStateMachine.FileWritten;
-import io.totemic.replicated.ReplicatedStateMachine.Gathered;
-import io.totemic.replicated.ReplicatedStateMachine.HandOverDue;
-import io.totemic.replicated.ReplicatedStateMachine.Joined;
-import io.totemic.replicated.ReplicatedStateMachine.LeasesDue;
-import io.totemic.replicated.ReplicatedStateMachine.LifeStored;
-import io.totemic.replicated.ReplicatedStateMachine.NodeEnded;
-import io.totemic.replicated.ReplicatedStateMachine.OfNode;
-import io.totemic.replicated.ReplicatedStateMachine.Probe;
-import io.totemic.replicated.ReplicatedStateMachine.QuorumChanged;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
-import io.totemic.replicated.ReplicatedStateMachine.Sent;
-import io.totemic.replicated.ReplicatedStateMachine.SnapshotStep;
-import io.totemic.replicated.ReplicatedStateMachine.TickDue;
 import io.totemic.replicated.ReplicatedStateMachine.View;
-import io.totemic.replicated.ReplicatedStateMachine.WriteAgain;
-import io.totemic.replicated.ReplicatedStateMachine.WriteLifeAgain;
 import io.totemic.replicated.core.LogTail;
 import io.totemic.replicated.core.NewLife;
 import io.totemic.replicated.core.Replica;
@@ -300,6 +300,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onFileWritten(written.written(), written.failure());
         } else if (message instanceof SnapshotStep<S, C, R> step && step.owner().equals(snapshots)) {
             onSnapshotStep(step.outcome());
+        } else if (message instanceof ReplicaSignal.MemoryShort<S, C, R>) {
+            updateShare();
         } else if (message instanceof WriteAgain<S, C, R>) {
             log.resume();
         } else if (message instanceof OfNode<S, C, R> ofNode) {
@@ -425,7 +427,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             local.account(core, effects);
             effects.drainTo(effect -> effect.applyTo(this));
         }
-        share.update(local.state(), core.standing() == Standing.SERVING && !local.isDecoding());
+        updateShare();
         if (!local.isFull()) {
             line.acknowledge();
         }
@@ -438,6 +440,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             hasChanged = false;
             publish();
         }
+    }
+
+    private void updateShare() {
+        share.update(local.state(), core.standing() == Standing.SERVING && !local.isDecoding());
     }
 
     private View<S> view() {

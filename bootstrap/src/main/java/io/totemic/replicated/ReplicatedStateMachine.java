@@ -4,28 +4,15 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.WholeSteps;
 import io.totemic.payload.SerializedPayloads;
-import io.totemic.protocol.QuorumLease;
-import io.totemic.protocol.QuorumStatus;
-import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.protocol.group.MemberEvent;
-import io.totemic.protocol.group.SendResult;
-import io.totemic.replicated.core.Round;
 import io.totemic.spi.ReplicaCommand;
-import io.totemic.storage.RecordFiles;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -69,7 +56,7 @@ public final class ReplicatedStateMachine {
     private ReplicatedStateMachine() {}
 
     /** The messages of a replica. */
-    public sealed interface Command<S, C, R> {}
+    public sealed interface Command<S, C, R> permits Execute, ReadOrdered, ReadLocal, Subscribe, ReplicaSignal {}
 
     /** Executes a command. Any {@link Answer} can be the reply; {@link Done} contains the result. */
     public record Execute<S, C, R>(C command, ActorRef<Answer<R>> replyTo) implements Command<S, C, R> {
@@ -100,94 +87,20 @@ public final class ReplicatedStateMachine {
     /** {@link Execute} with a function for the answer, which runs on the replica and must only pass it on. */
     @InternalApi
     public static <S, C, R> Command<S, C, R> execute(final C command, final Consumer<Answer<R>> client) {
-        return new CallExecute<>(command, client);
+        return new ReplicaSignal.CallExecute<>(command, client);
     }
 
     /** {@link Subscribe} with a function that misses no change. It runs on the replica and must only pass them on. */
     @InternalApi
     public static <S, C, R> Command<S, C, R> observe(final Consumer<Observation<S>> observer) {
-        return new Observe<>(observer);
+        return new ReplicaSignal.Observe<>(observer);
     }
 
     /** What the node would send, for the actor that has spawned the replica. */
     @InternalApi
     public static <S, C, R> Command<S, C, R> ofNode(final ReplicaCommand command) {
-        return new OfNode<>(command);
+        return new ReplicaSignal.OfNode<>(command);
     }
-
-    record Observe<S, C, R>(Consumer<Observation<S>> observer) implements Command<S, C, R> {}
-
-    record CallInOrder<S, C, R>(Series series, List<C> commands, Consumer<List<Batch.Answered<R>>> client)
-            implements Command<S, C, R> {}
-
-    record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements Command<S, C, R> {}
-
-    /** Beside the answer, the client gets what tells any thread whether that state is still the latest of all. */
-    record CallRead<S, C, R>(boolean isOrdered, BiConsumer<Answer<S>, BooleanSupplier> client)
-            implements Command<S, C, R> {
-
-        void answerOnce(final Answer<S> answer) {
-            client.accept(answer, () -> false);
-        }
-    }
-
-    record Fenced<S, C, R>(CallRead<S, C, R> call, Optional<ReadFence> fence) implements Command<S, C, R> {}
-
-    record LeasesDue<S, C, R>(Round round) implements Command<S, C, R> {}
-
-    record Joined<S, C, R>(ByteGroup group, QuorumLease lease) implements Command<S, C, R> {}
-
-    record EventReceived<S, C, R>(MemberEvent event) implements Command<S, C, R> {}
-
-    record Sent<S, C, R>(SendResult result) implements Command<S, C, R> {}
-
-    record QuorumChanged<S, C, R>(QuorumStatus status) implements Command<S, C, R> {}
-
-    /** The log tails of the node are too long. Like any message, this has the replica trim its own. */
-    record MemoryShort<S, C, R>() implements Command<S, C, R> {}
-
-    record Gathered<S, C, R>() implements Command<S, C, R> {}
-
-    record ChangeOver<S, C, R>(long number) implements Command<S, C, R> {}
-
-    record OfNode<S, C, R>(ReplicaCommand command) implements Command<S, C, R> {}
-
-    record LifeStored<S, C, R>(long life) implements Command<S, C, R> {}
-
-    record FileRead<S, C, R>(RecordFiles.Turn turn, LogReplay.Loaded<S> loaded, Throwable failure)
-            implements Command<S, C, R> {}
-
-    record FileDue<S, C, R>(RecordFiles.Turn turn) implements Command<S, C, R> {}
-
-    record FileWritten<S, C, R>(StateLog.Written written, Throwable failure) implements Command<S, C, R> {}
-
-    record SnapshotStep<S, C, R>(Snapshots<S> owner, Snapshots.Outcome<S> outcome) implements Command<S, C, R> {}
-
-    record WriteAgain<S, C, R>() implements Command<S, C, R> {}
-
-    record WriteLifeAgain<S, C, R>() implements Command<S, C, R> {}
-
-    record TickDue<S, C, R>() implements Command<S, C, R> {}
-
-    record Probe<S, C, R>(Watchdog from) implements Command<S, C, R> {}
-
-    record HandOverDue<S, C, R>(boolean isOver) implements Command<S, C, R> {}
-
-    record NotJoined<S, C, R>(Throwable failure) implements Command<S, C, R> {}
-
-    record Destroy<S, C, R>(Consumer<String> refusal) implements Command<S, C, R> {}
-
-    record Erased<S, C, R>(Throwable failure) implements Command<S, C, R> {}
-
-    record ErasureOverdue<S, C, R>() implements Command<S, C, R> {}
-
-    record NodeEnded<S, C, R>() implements Command<S, C, R> {}
-
-    record Receipt<S, C, R>(ActorIdentity receipt) implements Command<S, C, R> {}
-
-    record ForRepeater<S, C, R>(Repeater.Signal<S, R> signal) implements Command<S, C, R> {}
-
-    record SubscriberEnded<S, C, R>(ActorRef<View<S>> subscriber) implements Command<S, C, R> {}
 
     /**
      * The answer to a command or an ordered read.

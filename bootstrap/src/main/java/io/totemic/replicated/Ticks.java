@@ -5,8 +5,8 @@
 package io.totemic.replicated;
 
 import io.totemic.protocol.Effects;
+import io.totemic.replicated.ReplicaSignal.TickDue;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.TickDue;
 import io.totemic.replicated.core.Deadlines;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;

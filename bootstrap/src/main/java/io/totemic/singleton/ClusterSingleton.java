@@ -40,7 +40,7 @@ public final class ClusterSingleton {
     private ClusterSingleton() {}
 
     /** The messages of the singleton actor on each node. */
-    public sealed interface Command<M> {}
+    public sealed interface Command<M> permits Tell, HandOver, GetStatus, SingletonSignal {}
 
     /**
      * Forwards the message to the instance if it runs on this node. Otherwise the message is dropped, and counted in
@@ -56,18 +56,6 @@ public final class ClusterSingleton {
 
     /** Answer with the {@link Status} on this node. */
     public record GetStatus<M>(ActorRef<Status> replyTo) implements Command<M> {}
-
-    record LockChanged<M>(DistributedLock.State state) implements Command<M> {}
-
-    record LockReceived<M>(DistributedLock.Event event) implements Command<M> {}
-
-    record InstanceEnded<M>() implements Command<M> {}
-
-    record InLineAgain<M>() implements Command<M> {}
-
-    record NodeLeaving<M>() implements Command<M> {}
-
-    record DepartureOver<M>() implements Command<M> {}
 
     /**
      * What this node knows of the instance.

@@ -1,0 +1,33 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.lock.core.LockState;
+import io.totemic.replicated.Observation;
+import java.util.Optional;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The messages that the actor of a single lock receives from its own parts and from its node. */
+sealed interface LockSignal extends DistributedLock.Command {
+
+    record ClientEnded(ActorRef<?> client) implements LockSignal {}
+
+    record StoodAside() implements LockSignal {}
+
+    record Viewed(Observation<LockState> observation) implements LockSignal {}
+
+    record Leaving() implements LockSignal {}
+
+    record Receipt(ActorIdentity receipt) implements LockSignal {}
+
+    record StopAfter(Optional<ActorRef<?>> user) implements LockSignal {}
+
+    record Watched(RingWatch.Signal signal) implements LockSignal {}
+
+    record Compare() implements LockSignal {}
+
+    record Answered(long requestNumber, boolean isDone) implements LockSignal {}
+}

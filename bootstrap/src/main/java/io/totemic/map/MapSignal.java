@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.Reply;
+import io.totemic.map.ReplicatedMap.Event;
+import io.totemic.map.ReplicatedMap.ReadReply;
+import io.totemic.map.core.Change;
+import io.totemic.map.core.Claim;
+import io.totemic.map.core.MapResult;
+import io.totemic.map.core.MapState;
+import io.totemic.replicated.Patience;
+import io.totemic.replicated.Repeater;
+import io.totemic.replicated.ReplicatedStateMachine;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The messages that the actor of a map receives from its own parts and from its node. */
+sealed interface MapSignal<K, V> extends ReplicatedMap.Command<K, V> {
+
+    /** A caller gives up by completing {@code interest}, as in the next two messages. */
+    record CallWrite<K, V>(
+            Function<EntryCodec<K, V>, EncodedWrites> writes,
+            boolean isBlocking,
+            Reply<?> interest,
+            Consumer<WriteOutcome> client)
+            implements MapSignal<K, V> {}
+
+    record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
+            implements MapSignal<K, V> {}
+
+    record CallUpdate<K, V>(Supplier<EncodedKey> key, Reply<?> interest, Update<?> update) implements MapSignal<K, V> {}
+
+    record Decided<K, V>(Update<?> update, long number, Change change) implements MapSignal<K, V> {}
+
+    record Withdraw<K, V>(Runnable expiry) implements MapSignal<K, V> {}
+
+    record UpdateDue<K, V>(Patience.Due due) implements MapSignal<K, V> {}
+
+    record GateDue<K, V>(Patience.Due due, boolean isFinal) implements MapSignal<K, V> {}
+
+    record TurnOver<K, V>(Claim claim) implements MapSignal<K, V> {}
+
+    record Attach<K, V>(MapCalls<K, V> handle) implements MapSignal<K, V> {}
+
+    record Close<K, V>() implements MapSignal<K, V> {}
+
+    record Destroy<K, V>(PendingCalls.Call<Done> call) implements MapSignal<K, V> {}
+
+    record DestroyDue<K, V>() implements MapSignal<K, V> {}
+
+    record Drained<K, V>() implements MapSignal<K, V> {}
+
+    record Departed<K, V>() implements MapSignal<K, V> {}
+
+    record ForRepeater<K, V>(Repeater.Signal<MapState, MapResult> signal) implements MapSignal<K, V> {}
+
+    record Receipt<K, V>(ActorIdentity receipt) implements MapSignal<K, V> {}
+
+    record ReadAnswered<K, V>(long lastAsked, ReplicatedStateMachine.Answer<MapState> answer, BooleanSupplier isLatest)
+            implements MapSignal<K, V> {}
+
+    record ReadAgain<K, V>() implements MapSignal<K, V> {}
+
+    record ReadDue<K, V>(Patience.Due due) implements MapSignal<K, V> {}
+
+    record TickDue<K, V>() implements MapSignal<K, V> {}
+
+    record ForgetDue<K, V>() implements MapSignal<K, V> {}
+
+    record WatcherEnded<K, V>(ActorRef<Event<K, V>> watcher) implements MapSignal<K, V> {}
+}

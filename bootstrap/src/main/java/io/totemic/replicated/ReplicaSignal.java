@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.ByteGroup;
+import io.totemic.protocol.QuorumLease;
+import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.ReadFence;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.SendResult;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.core.Round;
+import io.totemic.spi.ReplicaCommand;
+import io.totemic.storage.RecordFiles;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The messages that a replica receives from its own parts and from its node. */
+sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S, C, R> {
+
+    record Observe<S, C, R>(Consumer<Observation<S>> observer) implements ReplicaSignal<S, C, R> {}
+
+    record CallInOrder<S, C, R>(Series series, List<C> commands, Consumer<List<Batch.Answered<R>>> client)
+            implements ReplicaSignal<S, C, R> {}
+
+    record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
+
+    /** Beside the answer, the client gets what tells any thread whether that state is still the latest of all. */
+    record CallRead<S, C, R>(boolean isOrdered, BiConsumer<Answer<S>, BooleanSupplier> client)
+            implements ReplicaSignal<S, C, R> {
+
+        void answerOnce(final Answer<S> answer) {
+            client.accept(answer, () -> false);
+        }
+    }
+
+    record Fenced<S, C, R>(CallRead<S, C, R> call, Optional<ReadFence> fence) implements ReplicaSignal<S, C, R> {}
+
+    record LeasesDue<S, C, R>(Round round) implements ReplicaSignal<S, C, R> {}
+
+    record Joined<S, C, R>(ByteGroup group, QuorumLease lease) implements ReplicaSignal<S, C, R> {}
+
+    record EventReceived<S, C, R>(MemberEvent event) implements ReplicaSignal<S, C, R> {}
+
+    record Sent<S, C, R>(SendResult result) implements ReplicaSignal<S, C, R> {}
+
+    record QuorumChanged<S, C, R>(QuorumStatus status) implements ReplicaSignal<S, C, R> {}
+
+    /** The log tails of the node are too long, so the replica must trim its own. */
+    record MemoryShort<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record Gathered<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record ChangeOver<S, C, R>(long number) implements ReplicaSignal<S, C, R> {}
+
+    record OfNode<S, C, R>(ReplicaCommand command) implements ReplicaSignal<S, C, R> {}
+
+    record LifeStored<S, C, R>(long life) implements ReplicaSignal<S, C, R> {}
+
+    record FileRead<S, C, R>(RecordFiles.Turn turn, LogReplay.Loaded<S> loaded, Throwable failure)
+            implements ReplicaSignal<S, C, R> {}
+
+    record FileDue<S, C, R>(RecordFiles.Turn turn) implements ReplicaSignal<S, C, R> {}
+
+    record FileWritten<S, C, R>(StateLog.Written written, Throwable failure) implements ReplicaSignal<S, C, R> {}
+
+    record SnapshotStep<S, C, R>(Snapshots<S> owner, Snapshots.Outcome<S> outcome) implements ReplicaSignal<S, C, R> {}
+
+    record WriteAgain<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record WriteLifeAgain<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record TickDue<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record Probe<S, C, R>(Watchdog from) implements ReplicaSignal<S, C, R> {}
+
+    record HandOverDue<S, C, R>(boolean isOver) implements ReplicaSignal<S, C, R> {}
+
+    record NotJoined<S, C, R>(Throwable failure) implements ReplicaSignal<S, C, R> {}
+
+    record Destroy<S, C, R>(Consumer<String> refusal) implements ReplicaSignal<S, C, R> {}
+
+    record Erased<S, C, R>(Throwable failure) implements ReplicaSignal<S, C, R> {}
+
+    record ErasureOverdue<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record NodeEnded<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record Receipt<S, C, R>(ActorIdentity receipt) implements ReplicaSignal<S, C, R> {}
+
+    record ForRepeater<S, C, R>(Repeater.Signal<S, R> signal) implements ReplicaSignal<S, C, R> {}
+
+    record SubscriberEnded<S, C, R>(ActorRef<View<S>> subscriber) implements ReplicaSignal<S, C, R> {}
+}

@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.InstanceofCheck;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.ReferencedClassObject;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Demands a handler for each message of the actors above the ring, since Java 17 has no exhaustive switch over types.
+ * A class handles a message if it tests for the type, or names the type to a receive builder.
+ */
+final class ServiceProtocolsTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        map        | ReplicatedMap$Command          | MapActor
+        lock       | LockTable$Command              | LockTableActor
+        lock       | DistributedLock$Command        | LockActor
+        singleton  | ClusterSingleton$Command       | SingletonActor
+        members    | Members$Command                | MembersActor
+        discovery  | DiscoveryActor$Command         | DiscoveryActor
+        node       | ViewCollector$Part             | ViewCollector
+        replicated | ReplicatedStateMachine$Command | StartingReplica ReplicaActor Admission Audience Eraser \
+        RepeatingActor
+        """)
+    void shouldHandleEachMessage(final String service, final String protocol, final String handlers) {
+        assertThat(unhandled(service, protocol, handlers)).isEmpty();
+    }
+
+    /** A replica that is starting tests for some messages only to postpone or drop them. */
+    @Test
+    void shouldHandleAllButTheMessagesOfTheStartInARunningReplica() {
+        assertThat(unhandled("replicated", "ReplicatedStateMachine$Command", "ReplicaActor Admission Audience Eraser"))
+                .containsExactlyInAnyOrder("FileRead", "FileDue", "NotJoined", "ForRepeater");
+    }
+
+    private static List<String> unhandled(final String service, final String protocol, final String handlers) {
+        final Set<String> handled = Stream.of(handlers.split(" "))
+                .map(name -> new ClassFileImporter().importClass(load(service, name)))
+                .flatMap(handler -> Stream.concat(
+                        handler.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
+                        handler.getReferencedClassObjects().stream().map(ReferencedClassObject::getRawType)))
+                .map(JavaClass::getName)
+                .collect(Collectors.toSet());
+        return messagesOf(load(service, protocol))
+                .filter(message -> !handled.contains(message.getName()))
+                .map(Class::getSimpleName)
+                .toList();
+    }
+
+    private static Stream<Class<?>> messagesOf(final Class<?> type) {
+        assertThat(type.isSealed() || !type.isInterface())
+                .as("%s is sealed", type)
+                .isTrue();
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(ServiceProtocolsTest::messagesOf)
+                : Stream.of(type);
+    }
+
+    private static Class<?> load(final String service, final String name) {
+        try {
+            return Class.forName("io.totemic." + service + "." + name);
+        } catch (final ClassNotFoundException missing) {
+            throw new AssertionError(missing);
+        }
+    }
+}
