@@ -16,7 +16,8 @@ public record NodeFutures(ApplicationSide application, NodeUsers users) {
 
     /** A future that fails if the node ends before it is completed. */
     public <T> CompletableFuture<T> failingAtEnd() {
-        return untilEnd(future -> future.completeExceptionally(new IllegalStateException(NodeUsers.ENDED)));
+        return untilEnd(
+                future -> future.completeExceptionally(new IllegalStateException(ServiceEnd.NODE_ENDED.explanation())));
     }
 
     /** A future that the end of the node completes too. */

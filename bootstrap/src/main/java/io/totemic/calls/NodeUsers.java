@@ -17,8 +17,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** What must hear that its node is about to leave, or has ended. Safe from any thread. */
 @InternalApi
 public final class NodeUsers {
-    /** What calls are told after the end. */
-    public static final String ENDED = "the node has left the cluster or has ended";
 
     private static final Duration WAITED_AT_LEAST = Duration.ofSeconds(2);
 

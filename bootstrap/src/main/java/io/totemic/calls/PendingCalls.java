@@ -148,7 +148,7 @@ public final class PendingCalls {
     private final CompletableFuture<Done> stopped = new CompletableFuture<>();
     private volatile Executor callbacks = DIRECTLY;
     private volatile Executor answers = DIRECTLY;
-    private volatile String refusal;
+    private volatile ServiceEnd refusal;
     private CallPool pool = CallPool.unlimited();
     private int count;
     private long pendingBytes;
@@ -158,7 +158,7 @@ public final class PendingCalls {
      * Sends the first message to the actor of the service, which calls {@link #callBackOn} then, and {@link #stop} at
      * its end. This class does the latter if the actor stops before it has read the message.
      */
-    public <M> void connect(final ActorRef<M> actor, final M first, final String ifStopped) {
+    public <M> void connect(final ActorRef<M> actor, final M first, final ServiceEnd ifStopped) {
         try {
             // Despite its name this stops nothing: it is how Pekko lets code that is no actor watch one.
             Patterns.gracefulStop(Adapter.toClassic(actor), FiniteDuration.create(1, TimeUnit.MINUTES), first)
@@ -262,7 +262,7 @@ public final class PendingCalls {
         if (isAdmitted) {
             send.accept(call);
         } else if (refusal != null) {
-            call.complete(() -> call.fallback.of(Cause.ENDED, refusal));
+            call.complete(() -> call.fallback.of(Cause.ENDED, refusal.explanation()));
         } else {
             call.complete(() -> call.fallback.of(Cause.FULL, call.isBlocking() ? NO_ROOM : whyFull()));
         }
@@ -356,9 +356,9 @@ public final class PendingCalls {
     }
 
     /** Admits no more calls. Returns false if that was so already; the first explanation remains. */
-    public synchronized boolean refuse(final String explanation) {
+    public synchronized boolean refuse(final ServiceEnd reason) {
         final boolean isFirst = refusal == null;
-        refusal = isFirst ? explanation : refusal;
+        refusal = isFirst ? reason : refusal;
         admitFromLine();
         return isFirst;
     }
@@ -368,14 +368,18 @@ public final class PendingCalls {
         return refusal != null;
     }
 
+    public boolean hasEndedAs(final ServiceEnd.Kind kind) {
+        return refusal != null && refusal.kind() == kind;
+    }
+
     /** The service answers nothing any more. */
-    public void stop(final String explanation) {
+    public void stop(final ServiceEnd reason) {
         final List<Call<?>> left;
         synchronized (this) {
-            refuse(explanation);
+            refuse(reason);
             left = List.copyOf(unanswered);
         }
-        left.forEach(call -> call.interrupt(refusal));
+        left.forEach(call -> call.interrupt(refusal.explanation()));
         callbacks.execute(() -> stopped.complete(Done.getInstance()));
     }
 

@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.lock.LockTable.Acquire;
 import io.totemic.lock.LockTable.Command;
@@ -130,7 +131,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private boolean isOpening;
 
     /** Why nothing is granted any more; empty if that is not so. */
-    private String refusal = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
 
     static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
         return WholeSteps.only(Behaviors.setup(
@@ -180,8 +181,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onAnyMessage(this::onMessage)
                 .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
                 .onSignal(PostStop.class, signal -> {
-                    end(node.services().users().hasEnded() ? NodeUsers.ENDED : Locks.STOPPED);
-                    List.copyOf(handles).forEach(calls -> calls.stop(refusal));
+                    end(node.services().users().hasEnded() ? ServiceEnd.NODE_ENDED : Locks.STOPPED);
+                    List.copyOf(handles).forEach(calls -> calls.stop(ended.orElseThrow()));
                     return this;
                 })
                 .onSignal(PreRestart.class, signal -> {
@@ -191,8 +192,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .build();
     }
 
-    private void end(final String reason) {
-        refusal = refusal.isEmpty() ? reason : refusal;
+    private void end(final ServiceEnd reason) {
+        ended = Optional.of(ended.orElse(reason));
         requests.onStopped(effects);
         applyEffects();
         holders.close();
@@ -200,8 +201,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         room.close();
     }
 
-    private void vacate(final String reason) {
-        refusal = refusal.isEmpty() ? reason : refusal;
+    private void vacate(final ServiceEnd reason) {
+        ended = Optional.of(ended.orElse(reason));
         requests.onLeaving(effects);
         applyEffects();
         callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
@@ -277,7 +278,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             attach.calls().shareMemory(node.services().budget().calls());
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
         } else if (message instanceof Leaving) {
-            vacate(NodeUsers.ENDED);
+            vacate(ServiceEnd.NODE_ENDED);
         } else if (message instanceof Receipt receipt) {
             holders.onReceipt(receipt.receipt());
         } else if (message instanceof Close close && closers.add(close.calls()) && closers.size() == 1) {
@@ -313,14 +314,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
         watch.onView(view);
         onNews();
-        if (!observation.ended().isEmpty()) {
-            end(observation.ended());
-        }
+        observation.ended().ifPresent(this::end);
     }
 
     private void onCall(final Call call) {
         final Caller caller = call.caller();
-        if (refusal.isEmpty()) {
+        if (ended.isEmpty()) {
             caller.onAccepted(add(new Claim(caller.key(), null, caller), call.mode(), call.patience()));
             if (call.isDeadline() && !call.patience().isZero() && isTimed(call.patience())) {
                 final long number = caller.number();
@@ -349,7 +348,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void onAcquire(final Acquire acquire) {
-        if (!refusal.isEmpty()
+        if (ended.isPresent()
                 && !numbersOf.getOrDefault(acquire.owner(), new TreeMap<>()).containsKey(acquire.key())) {
             acquire.owner().tell(notServing(acquire.key()));
             return;
@@ -554,13 +553,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         return new LockTable.NotGranted(
                 key,
                 Reason.NOT_SERVING,
-                refusal.isEmpty()
+                ended.isEmpty()
                         ? node.services()
                                 .registry()
                                 .reasonOf(LockTable.GROUP_PREFIX + name)
                                 .or(watch::delayOfLease)
                                 .orElse("the ring has not confirmed the request in time")
-                        : refusal);
+                        : ended.orElseThrow().explanation());
     }
 
     private Event eventOf(final String key, final TableEffect.Tell effect) {

@@ -8,9 +8,9 @@ import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.Grant;
-import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -35,8 +36,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * <p>Safe from any thread. Every future completes, on a thread that may block. At most 32 768 futures are pending.
  */
 public final class Locks implements AutoCloseable {
-    static final String STOPPED = "the lock table has stopped";
-    static final String CLOSED = "the lock table is closed";
+    static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the lock table has stopped");
+    static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the lock table is closed");
     static final String TAKEOVER =
             "nobody holds the lock, but an earlier holder may not know that before the takeover delay is over";
 
@@ -249,7 +250,9 @@ public final class Locks implements AutoCloseable {
     /** Whether the request was refused because no lock will ever be granted here again. */
     boolean isFinal(final NotHeld refused) {
         return refused.reason() == Reason.NOT_SERVING
-                && (isClosed() || List.of(CLOSED, STOPPED, NodeUsers.ENDED).contains(refused.explanation()));
+                && (isClosed()
+                        || Stream.of(CLOSED, STOPPED, ServiceEnd.NODE_ENDED)
+                                .anyMatch(end -> end.explanation().equals(refused.explanation())));
     }
 
     /**

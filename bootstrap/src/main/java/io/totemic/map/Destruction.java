@@ -5,7 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.calls.PendingCalls;
-import io.totemic.replicated.Observation;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.replicated.Repeater;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,19 +57,17 @@ final class Destruction<K, V> {
         left = left.minus(ASKED_AGAIN_AFTER);
         asked++;
         replica.destroy(reason -> {
-            if (!reason.isEmpty()) {
-                refusal = reason;
-                refused.incrementAndGet();
-            }
+            refusal = reason;
+            refused.incrementAndGet();
         });
         timers.startSingleTimer(new MapSignal.DestroyDue<>(), ASKED_AGAIN_AFTER);
     }
 
-    void onEnded(final String reason) {
-        if (reason.equals(Observation.DESTROYED)) {
+    void onEnded(final ServiceEnd reason) {
+        if (reason.kind() == ServiceEnd.Kind.DESTROYED) {
             calls.forEach(call -> call.answer(Done::getInstance));
         }
-        fail(Reason.REFUSED, reason);
+        fail(Reason.REFUSED, reason.explanation());
     }
 
     private void fail(final Reason unlessSent, final String explanation) {

@@ -7,12 +7,12 @@ package io.totemic.map;
 import io.totemic.TotemicNode;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
-import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Receipts;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.Reply;
 import io.totemic.calls.SchedulerClock;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.Subscribers;
 import io.totemic.map.MapSignal.Attach;
 import io.totemic.map.MapSignal.CallRead;
@@ -58,6 +58,7 @@ import io.totemic.spi.ReplicaCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -109,7 +110,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
     private Capabilities capabilities = Capabilities.NONE;
     private Stage stage = Stage.OPEN;
-    private String ended = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
 
     MapActor(
             final ActorContext<Command<K, V>> context,
@@ -172,9 +173,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                     }
                 })
                 .onSignal(PostStop.class, signal -> {
-                    end(services.users().hasEnded() ? NodeUsers.ENDED : MapCalls.STOPPED);
+                    end(services.users().hasEnded() ? ServiceEnd.NODE_ENDED : MapCalls.STOPPED);
                     watchers.flush();
-                    handles.forEach(handle -> handle.pending().stop(ended));
+                    handles.forEach(handle -> handle.pending().stop(ended.orElseThrow()));
                     return this;
                 })
                 .onSignal(PreRestart.class, signal -> {
@@ -247,9 +248,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             timers.startSingleTimer(new Drained<>(), DRAINED_WITHIN);
         } else if (message instanceof Destroy<K, V> destroy) {
             destruction.add(destroy.call());
-            if (!ended.isEmpty()) {
-                destruction.onEnded(ended);
-            }
+            ended.ifPresent(destruction::onEnded);
         } else if (message instanceof DestroyDue<K, V>) {
             destruction.onDue();
         } else if (message instanceof Departed<K, V>) {
@@ -348,26 +347,28 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         replica.tell(depart);
     }
 
-    private void end(final String reason) {
+    private void end(final ServiceEnd reason) {
         if (ended.isEmpty()) {
-            ended = reason;
+            ended = Optional.of(reason);
             publish(latest.map().suspended());
             ticks.stop();
         }
-        updates.end(ended);
-        replica.end(ended);
+        final ServiceEnd first = ended.orElseThrow();
+        updates.end(first);
+        replica.end(first);
         gate.end();
-        reads.giveUp(ended);
-        destruction.onEnded(ended);
+        reads.giveUp(first.explanation());
+        destruction.onEnded(first);
     }
 
     private void onObserved(final Observation<MapState> observation) {
-        if (!observation.ended().isEmpty()) {
-            if (observation.ended().startsWith(Observation.DESTROYED)) {
+        if (observation.ended().isPresent()) {
+            final ServiceEnd reason = observation.ended().get();
+            if (reason.isDestruction()) {
                 publish(Snapshot.nothing());
-                handles.forEach(handle -> handle.close(observation.ended()));
+                handles.forEach(handle -> handle.close(reason));
             }
-            end(observation.ended());
+            end(reason);
         } else if (ended.isEmpty()) {
             final View<MapState> view = observation.view();
             role = observation.isNew() ? Role.CATCHING_UP : view.role();

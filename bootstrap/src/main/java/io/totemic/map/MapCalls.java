@@ -6,9 +6,9 @@ package io.totemic.map;
 
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.core.Stored;
-import io.totemic.replicated.Observation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +23,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** The calls of one {@link ReplicatedMap} on their way to its actor and back. Safe from any thread. */
 final class MapCalls<K, V> {
-    static final String STOPPED = "the map has stopped";
-    static final String CLOSED = "the map is closed";
+    static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the map has stopped");
+    static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the map is closed");
 
     private record Leased<K, V>(Snapshot<K, V> map, BooleanSupplier isLatest) {}
 
@@ -101,7 +101,7 @@ final class MapCalls<K, V> {
         return pending;
     }
 
-    void close(final String reason) {
+    void close(final ServiceEnd reason) {
         if (pending.refuse(reason)) {
             actor.tell(new MapSignal.Close<>());
         }
@@ -112,8 +112,9 @@ final class MapCalls<K, V> {
         final PendingCalls.Fallback<Done> failing = Refusals.fallback(Reason.UNKNOWN);
         return pending.call(
                 0,
-                (cause, explanation) ->
-                        explanation.equals(Observation.DESTROYED) ? Done.getInstance() : failing.of(cause, explanation),
+                (cause, explanation) -> pending.hasEndedAs(ServiceEnd.Kind.DESTROYED)
+                        ? Done.getInstance()
+                        : failing.of(cause, explanation),
                 call -> actor.tell(new MapSignal.Destroy<>(call)));
     }
 

@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.calls.SchedulerClock;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.map.MapSignal.Decided;
 import io.totemic.map.MapSignal.UpdateDue;
 import io.totemic.map.ReplicatedMap.Command;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +95,7 @@ final class Updates<K, V> {
     /** The calls up to this one need no read: a later request has been answered, so the view is recent enough. */
     private long freshUpTo;
 
-    private String ended = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
 
     Updates(final TimerScheduler<Command<K, V>> timers, final Duration timeout, final Parts<K, V> parts) {
         this.parts = parts;
@@ -107,8 +109,8 @@ final class Updates<K, V> {
         open.put(call.number, call);
         lane.put(call.number, call);
         patience.onCall();
-        if (!ended.isEmpty()) {
-            fail(call, new NotDone<>(Reason.REFUSED, ended));
+        if (ended.isPresent()) {
+            fail(call, new NotDone<>(Reason.REFUSED, ended.orElseThrow().explanation()));
         } else if (lane.size() == 1) {
             advance(call);
         }
@@ -194,7 +196,7 @@ final class Updates<K, V> {
         final Open call = open.get(decided.number());
         // After a restart by a supervisor the number may be that of another call.
         if (call == null || !call.update.equals(decided.update())) {
-            decided.update().onNotDone(new NotDone<>(Reason.NOT_READY, MapCalls.STOPPED));
+            decided.update().onNotDone(new NotDone<>(Reason.NOT_READY, MapCalls.STOPPED.explanation()));
         } else if (decided.change() == null) {
             remove(call);
         } else {
@@ -291,11 +293,11 @@ final class Updates<K, V> {
     }
 
     /** Refuses all calls, except those whose attempt is under way: the replica answers for them. */
-    void end(final String reason) {
-        ended = reason;
+    void end(final ServiceEnd reason) {
+        ended = Optional.of(reason);
         List.copyOf(open.values()).stream()
                 .filter(call -> call.attempt == null)
-                .forEach(call -> fail(call, new NotDone<>(Reason.REFUSED, reason)));
+                .forEach(call -> fail(call, new NotDone<>(Reason.REFUSED, reason.explanation())));
     }
 
     boolean isIdle() {

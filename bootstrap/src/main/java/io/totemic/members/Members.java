@@ -7,6 +7,7 @@ package io.totemic.members;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumVerdict;
@@ -53,7 +54,7 @@ public final class Members implements AutoCloseable {
     /** Number of views that are buffered for a stream. */
     private static final int BUFFERED = 16;
 
-    static final String STOPPED = "the members of this node are closed";
+    static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the members of this node are closed");
 
     /** The messages of the actor on each node. */
     public sealed interface Command permits Describe, GetView, Subscribe, MembersSignal {}

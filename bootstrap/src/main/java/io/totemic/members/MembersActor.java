@@ -11,6 +11,7 @@ import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Receipts;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.Subscribers;
 import io.totemic.config.NodeConfig;
 import io.totemic.members.Members.Command;
@@ -40,6 +41,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,7 +63,7 @@ final class MembersActor extends AbstractBehavior<Command> {
     private final Subscribers<View, View> subscribers;
     private final Set<ActorRef<View>> asking = new LinkedHashSet<>();
     private final Set<PendingCalls.Call<View>> calling = new LinkedHashSet<>();
-    private String ended = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
     private SortedMap<String, String> attributes;
     private NodeConfig self;
     private Group<Introduction> group;
@@ -76,10 +78,10 @@ final class MembersActor extends AbstractBehavior<Command> {
         receipts = new Receipts(context, Receipt::new);
         subscribers = Subscribers.ofStates(receipts);
         final ActorRef<Command> own = context.getSelf();
-        user = node.services().users().onEnd(() -> own.tell(new Ended(NodeUsers.ENDED)));
+        user = node.services().users().onEnd(() -> own.tell(new Ended(ServiceEnd.NODE_ENDED)));
         context.pipeToSelf(node.view(), (view, failure) -> {
             if (failure != null) {
-                return new Ended("the node has not started: " + failure.getMessage());
+                return new Ended(ServiceEnd.Kind.FAILED.because("the node has not started: " + failure.getMessage()));
             }
             return new Started(view.self());
         });
@@ -90,7 +92,8 @@ final class MembersActor extends AbstractBehavior<Command> {
                         context.messageAdapter(GroupEvent.classOf(), EventReceived::new)),
                 (joined, failure) -> {
                     if (failure != null) {
-                        return new Ended("cannot join group " + Members.GROUP + ": " + failure.getMessage());
+                        return new Ended(ServiceEnd.Kind.FAILED.because(
+                                "cannot join group " + Members.GROUP + ": " + failure.getMessage()));
                     }
                     return new Joined(joined);
                 });
@@ -129,7 +132,7 @@ final class MembersActor extends AbstractBehavior<Command> {
                 .onMessage(Attach.class, attach -> {
                     handles.add(attach.calls());
                     attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
-                    return ended.isEmpty() ? this : end(ended);
+                    return ended.map(this::end).orElse(this);
                 })
                 .onMessage(Receipt.class, receipt -> {
                     receipts.on(receipt.receipt());
@@ -165,14 +168,14 @@ final class MembersActor extends AbstractBehavior<Command> {
         return this;
     }
 
-    private Behavior<Command> end(final String reason) {
+    private Behavior<Command> end(final ServiceEnd reason) {
         user.close();
         handles.forEach(calls -> calls.stop(reason));
         if (ended.isEmpty() && latest != null) {
             // Actors can be answered only with a view: one without quorum or members.
             latest = new View(latest.ring(), latest.verdict().pending(), new TreeMap<>());
         }
-        ended = reason;
+        ended = Optional.of(reason);
         return this;
     }
 
@@ -226,7 +229,7 @@ final class MembersActor extends AbstractBehavior<Command> {
     }
 
     private void publish() {
-        if (!isRegular || !ended.isEmpty()) {
+        if (!isRegular || ended.isPresent()) {
             // The parts of a ring that has ended deliver different messages.
             return;
         }

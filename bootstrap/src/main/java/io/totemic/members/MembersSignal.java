@@ -7,6 +7,7 @@ package io.totemic.members;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.config.NodeConfig;
 import io.totemic.members.Members.View;
 import org.apache.pekko.actor.ActorIdentity;
@@ -23,7 +24,7 @@ sealed interface MembersSignal extends Members.Command {
 
     record Close() implements MembersSignal {}
 
-    record Ended(String reason) implements MembersSignal {}
+    record Ended(ServiceEnd reason) implements MembersSignal {}
 
     record Receipt(ActorIdentity receipt) implements MembersSignal {}
 

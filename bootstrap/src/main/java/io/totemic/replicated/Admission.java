@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.UnsendableMessageException;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.ReplicaSignal.CallExecute;
 import io.totemic.replicated.ReplicaSignal.CallInOrder;
@@ -18,6 +19,7 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Standing;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -31,7 +33,7 @@ final class Admission<S, C, R> {
     private final ReplicaEffect.Handler handler;
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private Series series = new Series();
-    private String ended = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
 
     Admission(
             final ActorRef<Command<S, C, R>> self,
@@ -47,8 +49,8 @@ final class Admission<S, C, R> {
     }
 
     /** Refuses all further calls. */
-    void end(final String reason) {
-        ended = reason;
+    void end(final ServiceEnd reason) {
+        ended = Optional.of(reason);
     }
 
     /** Whether requests are open that must not overtake each other. */
@@ -139,11 +141,13 @@ final class Admission<S, C, R> {
     }
 
     boolean isRefusing() {
-        return !ended.isEmpty() || clients.unconfirmedBytes() > settings.waitingBytesMax();
+        return ended.isPresent() || clients.unconfirmedBytes() > settings.waitingBytesMax();
     }
 
     private <T> Answer<T> refusal() {
-        return ended.isEmpty() ? new TryAgain<>(Reasons.DISKS_BEHIND) : new Refused<>(ended);
+        return ended.isEmpty()
+                ? new TryAgain<>(Reasons.DISKS_BEHIND)
+                : new Refused<>(ended.orElseThrow().explanation());
     }
 
     /** The requests that are in the mailbox now go in one message, which reaches one visit of the token. */

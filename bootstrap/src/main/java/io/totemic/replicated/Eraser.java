@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.ReplicaSignal.Erased;
 import io.totemic.replicated.ReplicaSignal.ErasureOverdue;
@@ -48,7 +49,7 @@ final class Eraser<S, C, R> {
     }
 
     /** Returns, once, why the replica has ended. It has left its group then. */
-    Optional<String> on(final Command<S, C, R> message) {
+    Optional<ServiceEnd> on(final Command<S, C, R> message) {
         if (hasEnded) {
             return Optional.empty();
         }
@@ -71,20 +72,25 @@ final class Eraser<S, C, R> {
             return Optional.empty();
         }
         group.leave();
-        return Optional.of(Observation.DESTROYED + doubt());
+        return Optional.of(outcome());
     }
 
-    private String doubt() {
+    private ServiceEnd outcome() {
         final NodeSet nodes = erasure.unconfirmed();
         if (here != null && here.failure() != null) {
-            return ", but its files remain on this node: " + here.failure();
+            return partly(", but its files remain on this node: " + here.failure());
         }
         if (!erasure.isConfirmable()) {
-            return " on this node, but a node of the ring runs a build that does not confirm that it has erased it";
+            return partly(
+                    " on this node, but a node of the ring runs a build that does not confirm that it has erased it");
         }
         return nodes.isEmpty()
-                ? ""
-                : ", but may remain on " + (nodes.size() == 1 ? "node " : "nodes ") + nodes
-                        + ". Open it on all nodes, and destroy it again";
+                ? ServiceEnd.DESTROYED
+                : partly(", but may remain on " + (nodes.size() == 1 ? "node " : "nodes ") + nodes
+                        + ". Open it on all nodes, and destroy it again");
+    }
+
+    private static ServiceEnd partly(final String doubt) {
+        return ServiceEnd.Kind.PARTLY_DESTROYED.because(ServiceEnd.DESTROYED.explanation() + doubt);
     }
 }

@@ -5,7 +5,9 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capabilities;
+import java.util.Optional;
 
 /**
  * What a replica tells the actor that has spawned it, of each change and before the answers that follow from it.
@@ -22,10 +24,7 @@ public record Observation<S>(
         ReplicatedStateMachine.View<S> view,
         boolean isLost,
         boolean isNew,
-        String ended,
+        Optional<ServiceEnd> ended,
         Capabilities capabilities,
         long ownAbsences,
-        long otherAbsences) {
-    /** Why a replica has ended that has erased its state, as all others have. If that is in doubt, more follows. */
-    public static final String DESTROYED = "it was destroyed";
-}
+        long otherAbsences) {}

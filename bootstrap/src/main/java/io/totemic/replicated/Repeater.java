@@ -9,6 +9,7 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.SendCredit;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.RepeatableMachine.Numbered;
 import io.totemic.replicated.RepeatableMachine.Remembered;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -179,7 +181,7 @@ public final class Repeater<S, C, R, M> {
     private Observation<S> latest;
     private Place name = Place.NONE;
     private boolean isNaming;
-    private String ended = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
     private long lastNumber;
     private long bytes;
     private Series series = new Series();
@@ -238,8 +240,8 @@ public final class Repeater<S, C, R, M> {
     /** Adds a command, and returns its number. */
     public long add(final Request<S, C, R> request) {
         lastNumber++;
-        if (!ended.isEmpty()) {
-            request.answer(new Refused<>(ended));
+        if (ended.isPresent()) {
+            request.answer(new Refused<>(ended.orElseThrow().explanation()));
         } else if (!request.isAdmitted()
                 && (calls.size() >= PendingCalls.CALLS_MAX || bytes >= PendingCalls.BYTES_MAX)) {
             request.answer(new TryAgain<>(PendingCalls.TOO_MANY));
@@ -327,7 +329,7 @@ public final class Repeater<S, C, R, M> {
                         isLatest)));
     }
 
-    /** Asks all replicas to erase their state. The replica passes on why it could not ask, or else nothing. */
+    /** Asks all replicas to erase their state. If the replica cannot ask, it tells {@code refusal} why. */
     public void destroy(final Consumer<String> refusal) {
         send();
         replica.tell(new ReplicaSignal.Destroy<>(refusal));
@@ -344,10 +346,11 @@ public final class Repeater<S, C, R, M> {
     }
 
     /** Answers all commands, and refuses later ones. */
-    public void end(final String reason) {
-        ended = ended.isEmpty() ? reason : ended;
+    public void end(final ServiceEnd reason) {
+        ended = Optional.of(ended.orElse(reason));
         credit.close();
-        List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(ended), new Unknown<>(ended)));
+        final String why = ended.orElseThrow().explanation();
+        List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(why), new Unknown<>(why)));
         releaseReads();
     }
 
@@ -421,9 +424,7 @@ public final class Repeater<S, C, R, M> {
                 observation.ownAbsences(),
                 observation.otherAbsences());
         patience.inVain(latest.isLost());
-        if (!latest.ended().isEmpty()) {
-            end(latest.ended());
-        }
+        latest.ended().ifPresent(this::end);
         observer.accept(latest);
         resume();
     }
@@ -433,7 +434,7 @@ public final class Repeater<S, C, R, M> {
         if (answer instanceof Done<Result<R>> done) {
             name = name.equals(Place.NONE) ? done.result().client() : name;
         } else if (answer instanceof Refused<Result<R>> refused) {
-            end(refused.reason());
+            end(ServiceEnd.Kind.FAILED.because(refused.reason()));
         } else {
             resumeLater();
         }

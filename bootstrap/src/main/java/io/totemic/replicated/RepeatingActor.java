@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.calls.ServiceEnd;
 import io.totemic.replicated.ReplicaSignal.CallExecute;
 import io.totemic.replicated.ReplicaSignal.ForRepeater;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -51,7 +52,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     }
 
     private Behavior<Command<S, C, R>> onEnd() {
-        repeater.end("the replica has stopped");
+        repeater.end(ServiceEnd.Kind.CLOSED.because("the replica has stopped"));
         return this;
     }
 

@@ -7,6 +7,7 @@ package io.totemic.replicated;
 import com.typesafe.config.Config;
 import io.totemic.ByteGroup;
 import io.totemic.calls.NodeUsers;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.QuorumLease;
@@ -103,7 +104,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private Capabilities capabilities = Capabilities.NONE;
 
     /** Why this replica will never serve again; empty if it may. */
-    private String ended = "";
+    private Optional<ServiceEnd> ended = Optional.empty();
 
     ReplicaActor(
             final ActorContext<Command<S, C, R>> context,
@@ -244,21 +245,21 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } catch (final Throwable thrown) {
             final String reason = "the state machine has failed: " + thrown;
             resources.registration().fail(reason);
-            end(reason);
+            end(ServiceEnd.Kind.FAILED.because(reason));
             throw thrown;
         }
     }
 
-    private void end(final String reason) {
-        ended = reason;
+    private void end(final ServiceEnd reason) {
+        ended = Optional.of(reason);
         watchdog.close();
         snapshots.drop();
         memory.close();
         resources.registration().sickNodes(List.of());
-        admission.end(ended);
-        resources.registration().status(false, reason);
+        admission.end(reason);
+        resources.registration().status(false, reason.explanation());
         // Results go first: who observes the end gives up all commands that are open.
-        clients.end(reason);
+        clients.end(reason.explanation());
         clients.sendReplies();
         publish();
         handOver.complete();
@@ -268,9 +269,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (message instanceof Gathered<S, C, R>) {
             core.onGathered(effects);
         } else if (message instanceof Destroy<S, C, R> destroy) {
-            destroy.refusal().accept(core.onDestroy(effects));
+            core.onDestroy(effects).ifPresent(destroy.refusal());
         } else if (message instanceof NodeEnded<S, C, R>) {
-            end(NodeUsers.ENDED);
+            end(ServiceEnd.NODE_ENDED);
         } else if (message instanceof EventReceived<S, C, R> received) {
             onTold(received.event());
         } else if (message instanceof QuorumChanged<S, C, R> changed
@@ -369,8 +370,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             if (!changed.members().contains(group.self())) {
                 end(
                         resources.services().users().isLeaving()
-                                ? NodeUsers.ENDED
-                                : "the replica has been removed from its group");
+                                ? ServiceEnd.NODE_ENDED
+                                : ServiceEnd.Kind.FAILED.because("the replica has been removed from its group"));
                 return;
             }
             onConfiguration(changed);
@@ -487,8 +488,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     @Override
     public void erase(final ReplicaEffect.Erase effect) {
         // The audience hears of it when the files of all nodes are gone.
-        ended = Observation.DESTROYED;
-        admission.end(ended);
+        ended = Optional.of(ServiceEnd.DESTROYED);
+        admission.end(ServiceEnd.DESTROYED);
         report.onDestroyed();
         resources.account().erase();
         lives.close();
@@ -501,7 +502,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         group.leave();
         local.discard();
         lives.close();
-        end(report.onDisowned(effect));
+        end(ServiceEnd.Kind.FAILED.because(report.onDisowned(effect)));
     }
 
     @Override

@@ -7,6 +7,7 @@ package io.totemic.replicated;
 import io.totemic.TotemicNode;
 import io.totemic.budget.Account;
 import io.totemic.calls.Openers;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.group.MemberEvent;
@@ -44,6 +45,7 @@ import io.totemic.storage.RecordFile;
 import io.totemic.storage.RecordFiles;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -273,7 +275,15 @@ final class StartingReplica<S, C, R> {
         if (message instanceof Destroy<S, C, R> destroy) {
             destroy.refusal().accept("the replica has not joined its group");
         } else if (message instanceof Observe<S, C, R> observe && refusal != null) {
-            observe.observer().accept(new Observation<>(emptyView(), false, false, refusal, Capabilities.NONE, 0, 0));
+            observe.observer()
+                    .accept(new Observation<>(
+                            emptyView(),
+                            false,
+                            false,
+                            Optional.of(ServiceEnd.Kind.FAILED.because(refusal)),
+                            Capabilities.NONE,
+                            0,
+                            0));
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>

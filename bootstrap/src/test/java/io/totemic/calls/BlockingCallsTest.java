@@ -99,7 +99,7 @@ final class BlockingCallsTest {
         final Waiter admitted = waiting(this::callForEver);
         final Waiter inLine = waiting(this::callForEver);
 
-        calls.stop("it has stopped");
+        calls.stop(ServiceEnd.NODE_ENDED);
 
         assertThat(admitted.result.get()).isEqualTo("INTERRUPTED");
         assertThat(inLine.result.get()).isEqualTo("ENDED");

@@ -21,6 +21,7 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A put on a key with two entries, which another node writes while the put is on its way. */
@@ -71,6 +72,7 @@ final class OpenWriteTest {
 
     private static MapCommand.Write commandOf(final OpenWrite write, final MapState state) {
         final View<MapState> view = new View<>(state, Place.NONE, Role.SERVING, null, SELF);
-        return (MapCommand.Write) write.command(new Observation<>(view, false, false, "", Capabilities.ALL, 0, 0));
+        return (MapCommand.Write)
+                write.command(new Observation<>(view, false, false, Optional.empty(), Capabilities.ALL, 0, 0));
     }
 }

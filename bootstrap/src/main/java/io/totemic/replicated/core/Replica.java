@@ -15,6 +15,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One replica of a state machine: decides what it sends, and when a command is applied and answered.
@@ -207,12 +208,12 @@ public final class Replica {
     }
 
     /** Asks all members to erase their state. Returns why that cannot be asked now; empty if it was. */
-    public String onDestroy(final Effects<ReplicaEffect> out) {
+    public Optional<String> onDestroy(final Effects<ReplicaEffect> out) {
         if (standing != Standing.SERVING && standing != Standing.FORGOTTEN) {
-            return "there is no quorum, or the replicas are still agreeing";
+            return Optional.of("there is no quorum, or the replicas are still agreeing");
         }
         if (!ring.has(Capability.DESTRUCTION)) {
-            return "a node of the ring runs a build that is too old for that";
+            return Optional.of("a node of the ring runs a build that is too old for that");
         }
         final NodeSet absent = rounds.agreement()
                 .withoutMember(rounds.agreement()
@@ -220,11 +221,11 @@ public final class Replica {
                         .nodes()
                         .plus(ring.configuration().nodes()));
         if (!absent.isEmpty()) {
-            return "it must be open on all nodes, so that none brings it back, and is not on " + absent;
+            return Optional.of("it must be open on all nodes, so that none brings it back, and is not on " + absent);
         }
         outbox.add(new ReplicaMessage.Destroy(rounds.agreement().round()));
         send(out);
-        return "";
+        return Optional.empty();
     }
 
     /** The node is about to leave. {@link ReplicaEffect.Depart} follows when others have the state of this replica. */
