@@ -130,7 +130,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     @Override
     public void apply(final StateEffect.Apply effect) {
         final LogEntry.Executed entry = effect.entry();
-        final Place place = entry.version().place();
+        final Place place = Place.of(entry.version());
         final StateMachine.Applied<S, R> applied =
                 machine.apply(state, settings.commands().decode(entry.command()), entry.sender(), place);
         state = applied.state();
@@ -160,9 +160,9 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             report.onOtherDurability(settings.isDurable());
         }
         checkpoint = null;
-        state = machine.retain(state, entry.stayed(), entry.version().place());
+        state = machine.retain(state, entry.stayed(), Place.of(entry.version()));
         store(entry);
-        clients.onApplied(state, entry.version().place(), 0, null, 0);
+        clients.onApplied(state, Place.of(entry.version()), 0, null, 0);
     }
 
     @Override

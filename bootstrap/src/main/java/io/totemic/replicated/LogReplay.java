@@ -153,7 +153,7 @@ final class LogReplay<S, C> {
     /** The state after an entry whose result nobody awaits. */
     static <S, C> S after(
             final LogEntry entry, final S state, final StateMachine<S, C, ?> machine, final PayloadCodec<C> commands) {
-        final Place place = entry.version().place();
+        final Place place = Place.of(entry.version());
         return entry instanceof LogEntry.Executed executed
                 ? machine.apply(state, commands.decode(executed.command()), executed.sender(), place)
                         .state()

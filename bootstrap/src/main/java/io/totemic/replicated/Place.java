@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.replicated.core.Version;
 import java.util.HexFormat;
 
 /**
@@ -32,5 +33,10 @@ public record Place(long life, long index) implements Comparable<Place> {
     @Override
     public String toString() {
         return Long.toHexString(life) + "/" + Long.toUnsignedString(index);
+    }
+
+    /** The place of the last entry of a state with this version. */
+    static Place of(final Version version) {
+        return version.isKnown() ? new Place(version.life(), version.index()) : NONE;
     }
 }

@@ -42,6 +42,7 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.StateEffect;
+import io.totemic.replicated.core.StatePolicy;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.LifeStore;
@@ -162,9 +163,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         tail));
         report = new ReplicaReport(group.name(), core, reasons, resources);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
-        clients = new Clients<>(
-                loaded == null ? machine.initialState() : loaded.state(),
-                core.version().place());
+        clients = new Clients<>(loaded == null ? machine.initialState() : loaded.state(), Place.of(core.version()));
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         ticks = new Ticks<>(timers, services, core);
         lives = new LifeNotes<>(self, timers, services.resources().lives(), group.name(), ticks.life);
@@ -181,7 +180,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         admission = new Admission<>(self, settings, core, clients, this);
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.
-        needsPrimary = newLife == NewLife.WHEN_QUORATE || usage == Usage.LEASED_READS;
+        needsPrimary = StatePolicy.of(newLife).needsPrimaryRing() || usage == Usage.LEASED_READS;
         gate = new PrimaryGate(services);
         audience = new Audience<>(context);
         publish();

@@ -226,7 +226,7 @@ final class Agreement {
     }
 
     boolean isCountedByVotes() {
-        return hasRoster() && newLife == NewLife.WHEN_QUORATE && !isDurable();
+        return hasRoster() && StatePolicy.of(newLife).isCountedByVotes() && !isDurable();
     }
 
     AgreedRoster roster() {
@@ -295,7 +295,7 @@ final class Agreement {
      * the most recent one, but they keep no copy of it.
      */
     boolean hasTooFewCopies() {
-        if (isDurable() || isAskedToBegin || newLife == NewLife.WHEN_QUORATE) {
+        if (isDurable() || isAskedToBegin || StatePolicy.of(newLife).mayBeLost()) {
             return false;
         }
         final ReplicaSet next = nextSet().completed();
@@ -368,7 +368,7 @@ final class Agreement {
      * have had.
      */
     boolean isFromNothing() {
-        return !chosen().isKnown() || (isNewLife() && newLife == NewLife.WHEN_QUORATE);
+        return !chosen().isKnown() || (isNewLife() && StatePolicy.of(newLife).mayBeLost());
     }
 
     /** Whether all replicas are present, and one of them once had a more recent state than any has now. */

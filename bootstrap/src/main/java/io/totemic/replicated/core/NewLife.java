@@ -20,7 +20,7 @@ public enum NewLife {
 
     /**
      * As soon as there is quorum. State that was lost with other nodes is worthless without them, like the place of
-     * their owners in the queue of a lock.
+     * their owners in the queue of a lock. Such a state is served only on a primary ring, and its loss is not reported.
      */
     WHEN_QUORATE(3);
 

@@ -45,6 +45,10 @@ public record ReplicaSettings(
         require(heldBackBytesMax >= 1, "heldBackBytesMax", heldBackBytesMax, 1);
     }
 
+    StatePolicy policy() {
+        return StatePolicy.of(newLife);
+    }
+
     private static void require(final boolean isMet, final String name, final int value, final int least) {
         if (!isMet) {
             throw new IllegalArgumentException(name + " is " + value + ", must be at least " + least);

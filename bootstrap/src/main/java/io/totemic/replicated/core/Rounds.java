@@ -117,7 +117,7 @@ final class Rounds {
     boolean isDispensable() {
         final boolean hasNothing = !version.isKnown()
                 || durability.isOnDisks()
-                || (phase == Phase.IDLE && settings.newLife() == NewLife.WHEN_QUORATE);
+                || (phase == Phase.IDLE && settings.policy().mayBeLost());
         final boolean haveOthersAll = isServed() && !catchUp.isTransferring() && !ring.isTransitional();
         return hasNothing || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
     }
@@ -131,7 +131,9 @@ final class Rounds {
     }
 
     private boolean hasDataOfStrangeCluster(final AgreedRoster roster) {
-        return custody.isStrangeTo(roster) && version.isKnown() && settings.newLife() != NewLife.WHEN_QUORATE;
+        return custody.isStrangeTo(roster)
+                && version.isKnown()
+                && !settings.policy().mayBeLost();
     }
 
     boolean askToBegin() {
@@ -155,7 +157,7 @@ final class Rounds {
         if (custody.set().hasNodes()) {
             return custody.set().nodes().size();
         }
-        return settings.newLife() == NewLife.WHEN_QUORATE ? mostNodes : ring.replicas();
+        return settings.policy().isCountedByVotes() ? mostNodes : ring.replicas();
     }
 
     private boolean isOrdered() {
@@ -197,7 +199,7 @@ final class Rounds {
     void onAside(final Effects<ReplicaEffect> out) {
         custody.onOutdated();
         durability.onAside();
-        if (settings.newLife() == NewLife.WHEN_QUORATE && !durability.isDurable()) {
+        if (settings.policy().mayBeLost() && !durability.isDurable()) {
             // The others may begin a new life on this ring, and versions would not show that this state is older.
             catchUp.forget(out);
             version = Version.UNKNOWN;
@@ -550,7 +552,7 @@ final class Rounds {
         out.add(new StateEffect.Retain(agreed));
         out.add(new StateEffect.Relabel(custody.set()));
         durability.onInForce(version, agreement.durableReplicas(), custody.set());
-        if (!durability.isDurable() && settings.newLife() != NewLife.WHEN_QUORATE) {
+        if (!durability.isDurable() && settings.policy().storesLife()) {
             out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
         }
         held.drain((sender, entry) -> apply(sender, entry, out));
@@ -613,7 +615,7 @@ final class Rounds {
         if (awaited.contains(self)) {
             return false;
         }
-        return settings.newLife() == NewLife.WHEN_QUORATE || (version.isKnown() && 2 * rest > mostReplicas());
+        return settings.policy().mayBeLost() || (version.isKnown() && 2 * rest > mostReplicas());
     }
 
     /** Opens a round in which another member sends the state, if this one is sending it and there is another. */
@@ -633,7 +635,8 @@ final class Rounds {
         if (isShort()) {
             return Standing.FORGOTTEN;
         }
-        final boolean isLifeStored = storedLife == version.life() || settings.newLife() == NewLife.WHEN_QUORATE;
+        final boolean isLifeStored =
+                storedLife == version.life() || !settings.policy().storesLife();
         return isServed() && isLifeStored && durability.isReady() && !catchUp.isDecoding()
                 ? Standing.SERVING
                 : Standing.CATCHING_UP;

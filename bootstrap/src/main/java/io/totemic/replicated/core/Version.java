@@ -7,7 +7,6 @@ package io.totemic.replicated.core;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
-import io.totemic.replicated.Place;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 
@@ -73,11 +72,6 @@ public record Version(long life, long epoch, long index, long lineage) implement
     /** Reads a version from the buffer. */
     public static Version decode(final ByteBuffer buffer) {
         return new Version(buffer.getLong(), buffer.getLong(), buffer.getLong(), buffer.getLong());
-    }
-
-    /** The place of the last entry. */
-    public Place place() {
-        return isKnown() ? new Place(life, index) : Place.NONE;
     }
 
     /** Whether there is a state. */
