@@ -277,8 +277,8 @@
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <!-- else each shape of a concatenation is linked at run time, a tenth of a second of each start -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- what a processor generates, as JMH's does, is not ours to mend -->
-              <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NonApiType:OFF -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF -XepExcludedPaths:.*/generated-sources/.*</arg>
+              <!-- what a processor generates, as JMH's does, is not ours to mend; @InlineMe would be another dependency for users -->
+              <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NonApiType:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF -XepExcludedPaths:.*/generated-sources/.*</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>

@@ -19,6 +19,9 @@ import org.apache.pekko.actor.typed.Behavior;
  * A lock of the cluster, which one of the actors that request it holds, on whatever node. Spawn one under the same name
  * on each node that has such actors; they send their requests to the one on their node.
  *
+ * <p>New code should use {@link LockTable}. A lock of a table and a lock of this class do not exclude each other, even
+ * under the same name, so change all nodes at once.
+ *
  * <p>Requests wait in one queue, in the order in which the cluster received them. The lock passes to the next request
  * when its holder releases it, when its holder or the lock on its node stops, or when its node is not among those that
  * continue with quorum.
@@ -117,15 +120,23 @@ public final class DistributedLock {
     /** The owner has released the lock, and the cluster has taken note of it. */
     public record Released() implements Event {}
 
-    /** The lock of a node, with the hand-over delay that follows from the node's settings. */
+    /**
+     * The lock of a node, with the takeover delay that follows from the node's settings.
+     *
+     * @deprecated use {@link LockTable}, or {@link Locks} in code without an actor
+     */
+    @Deprecated
     public static Behavior<Command> create(final TotemicNode node, final String name) {
         return LockActor.create(node, name, null);
     }
 
     /**
-     * The lock of a node, with another hand-over delay. A shorter delay than the default is suitable if every use of
+     * The lock of a node, with another takeover delay. A shorter delay than the default is suitable if every use of
      * the lock carries its token.
+     *
+     * @deprecated use {@link LockTable#create(TotemicNode, String, Duration)}
      */
+    @Deprecated
     public static Behavior<Command> create(final TotemicNode node, final String name, final Duration handOverDelay) {
         return LockActor.create(node, name, RingWatch.checked(handOverDelay));
     }

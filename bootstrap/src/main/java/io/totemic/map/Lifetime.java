@@ -28,10 +28,20 @@ public record Lifetime(Duration atLeast, boolean isWhileHere) {
     /** As long as the node that wrote it takes part. */
     public static final Lifetime EPHEMERAL = new Lifetime(null, true);
 
-    /** Another name of {@link #FOREVER}. */
+    /**
+     * The former name of {@link #FOREVER}.
+     *
+     * @deprecated use {@link #FOREVER}
+     */
+    @Deprecated
     public static final Lifetime FOR_EVER = FOREVER;
 
-    /** Another name of {@link #EPHEMERAL}. */
+    /**
+     * The former name of {@link #EPHEMERAL}.
+     *
+     * @deprecated use {@link #EPHEMERAL}
+     */
+    @Deprecated
     public static final Lifetime WHILE_HERE = EPHEMERAL;
 
     private static final long TICKS_MAX = 1L << 50;
@@ -52,7 +62,12 @@ public record Lifetime(Duration atLeast, boolean isWhileHere) {
         return new Lifetime(time, false);
     }
 
-    /** Another name of {@link #ttl}. */
+    /**
+     * The former name of {@link #ttl}.
+     *
+     * @deprecated use {@link #ttl}
+     */
+    @Deprecated
     public static Lifetime atLeast(final Duration time) {
         return new Lifetime(time, false);
     }

@@ -118,12 +118,17 @@ public final class MapSettings<K, V> {
      * default. It covers a whole call, with the wait for room and all attempts of a function.
      */
     public MapSettings<K, V> withTimeout(final Duration timeout) {
-        return withPatience(timeout);
+        return new MapSettings<>(keys, values, limitBytes, timeout, replication, options);
     }
 
-    /** Another name of {@link #withTimeout}. */
+    /**
+     * The former name of {@link #withTimeout}.
+     *
+     * @deprecated use {@link #withTimeout}
+     */
+    @Deprecated
     public MapSettings<K, V> withPatience(final Duration atMost) {
-        return new MapSettings<>(keys, values, limitBytes, atMost, replication, options);
+        return withTimeout(atMost);
     }
 
     /**

@@ -5,7 +5,7 @@
 package io.totemic.map;
 
 /**
- * Why an operation was not done. It was repeated before, for as long as {@link MapSettings#withPatience} says, unless
+ * Why an operation was not done. It was repeated before, for as long as {@link MapSettings#withTimeout} says, unless
  * that could not have helped.
  */
 public enum Reason {

@@ -236,25 +236,25 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
 
     /** Writes an entry that remains until it is removed. Completes with its version. */
     public CompletionStage<Place> put(final K key, final V value) {
-        return put(key, value, Lifetime.FOR_EVER);
+        return put(key, value, Lifetime.FOREVER);
     }
 
     /** Writes an entry with this lifetime. Completes with its version. */
     public CompletionStage<Place> put(final K key, final V value, final Lifetime lifetime) {
         return calls.write(
-                List.of(Write.put(key, value).lasting(lifetime)),
+                List.of(Write.put(key, value).withLifetime(lifetime)),
                 outcome -> ((MapResult.Written) outcome.orThrow()).version());
     }
 
     /** Writes an entry if there is none. Completes with the entry that is there; empty if this one was written. */
     public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value) {
-        return putIfAbsent(key, value, Lifetime.FOR_EVER);
+        return putIfAbsent(key, value, Lifetime.FOREVER);
     }
 
     /** The same, with a lifetime for the new entry. */
     public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value, final Lifetime lifetime) {
         final List<Write<K, V>> writes =
-                List.of(Write.put(key, value).ifAbsent().lasting(lifetime));
+                List.of(Write.put(key, value).ifAbsent().withLifetime(lifetime));
         return calls.write(writes, outcome -> {
             final WriteReply<K, V> reply = outcome.reply(writes, calls.codec());
             if (reply instanceof NotDone<K, V> notDone) {

@@ -44,12 +44,12 @@ public final class Write<K, V> {
     /** Writes a value. */
     public static <K, V> Write<K, V> put(final K key, final V value) {
         return new Write<>(
-                key, Objects.requireNonNull(value, "value"), Change.Action.PUT, Condition.ANY, Lifetime.FOR_EVER);
+                key, Objects.requireNonNull(value, "value"), Change.Action.PUT, Condition.ANY, Lifetime.FOREVER);
     }
 
     /** Removes an entry, if there is one. */
     public static <K, V> Write<K, V> remove(final K key) {
-        return new Write<>(key, null, Change.Action.REMOVE, Condition.ANY, Lifetime.FOR_EVER);
+        return new Write<>(key, null, Change.Action.REMOVE, Condition.ANY, Lifetime.FOREVER);
     }
 
     /** Gives an entry a new lifetime, if there is one. Its value and version remain, and no watcher is notified. */
@@ -59,7 +59,7 @@ public final class Write<K, V> {
 
     /** Changes nothing: only its condition counts. */
     public static <K, V> Write<K, V> check(final K key) {
-        return new Write<>(key, null, Change.Action.CHECK, Condition.ANY, Lifetime.FOR_EVER);
+        return new Write<>(key, null, Change.Action.CHECK, Condition.ANY, Lifetime.FOREVER);
     }
 
     /** The same change, provided that there is no entry. */
@@ -96,7 +96,12 @@ public final class Write<K, V> {
         return with(condition, newLifetime);
     }
 
-    /** Another name of {@link #withLifetime}. */
+    /**
+     * The former name of {@link #withLifetime}.
+     *
+     * @deprecated use {@link #withLifetime}
+     */
+    @Deprecated
     public Write<K, V> lasting(final Lifetime newLifetime) {
         return with(condition, newLifetime);
     }

@@ -216,7 +216,6 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // an annotation of Error Prone would be another dependency for users
     public CompletionStage<Duration> separation() {
         return takeoverDelay();
     }

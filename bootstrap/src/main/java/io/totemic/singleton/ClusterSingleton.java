@@ -35,6 +35,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * {@code totemic.silence}. Without that setting it starts a little after the sum of token timeout and consensus
  * timeout: 9 s with three nodes and default settings. An instance on another node continues.
  */
+@SuppressWarnings("deprecation") // singletons must contend with those of earlier builds, which use the single lock
 public final class ClusterSingleton {
 
     private ClusterSingleton() {}

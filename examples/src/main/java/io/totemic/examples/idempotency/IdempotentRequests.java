@@ -40,7 +40,7 @@ public final class IdempotentRequests {
     /** Create it once on each node. A key is remembered for at least {@code retention}. */
     public IdempotentRequests(final Totemic totemic, final String name, final Duration retention) {
         executions = ReplicatedMap.open(totemic, name, EXECUTIONS);
-        lifetime = Lifetime.atLeast(retention);
+        lifetime = Lifetime.ttl(retention);
     }
 
     /** Starts {@code action}, which must not block, unless that was done for this key on any node. */

@@ -24,7 +24,7 @@ public final class RateLimit {
     /** Permits are not worth a disk, nor an operator after all nodes have stopped. A client does not wait long. */
     private static final MapSettings<Permit, Boolean> IN_USE = MapSettings.of(Permit.class, Boolean.class)
             .withNewLife(NewLife.WHEN_QUORATE)
-            .withPatience(Duration.ofSeconds(2));
+            .withTimeout(Duration.ofSeconds(2));
 
     /** The key of an entry. */
     public record Permit(String client, int number) {}
@@ -40,7 +40,7 @@ public final class RateLimit {
             throw new IllegalArgumentException("permits is " + permits + ", must be at least 1");
         }
         this.permits = permits;
-        lifetime = Lifetime.atLeast(period);
+        lifetime = Lifetime.ttl(period);
         inUse = ReplicatedMap.open(totemic, name, IN_USE);
     }
 

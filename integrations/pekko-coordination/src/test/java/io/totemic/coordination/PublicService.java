@@ -45,6 +45,7 @@ import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 import org.apache.pekko.stream.javadsl.Sink;
 
 /** Each public type as an application uses it, for {@link ContractTest}. */
+@SuppressWarnings("deprecation") // the single lock must keep working
 enum PublicService {
     GROUP {
         @Override

@@ -33,6 +33,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * paused, reconfigured, and restarted in no time. The checker {@code LeaseExclusion} judges the leases. Besides, a lock
  * must not be granted while its last holder, who is slow to stop, still acts.
  */
+@SuppressWarnings("deprecation") // the single lock must keep working
 final class LeaseHistory implements History {
 
     private static final List<Integer> TOKENS_MS = List.of(400, 1000, 2500);

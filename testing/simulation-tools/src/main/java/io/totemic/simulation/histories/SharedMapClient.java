@@ -72,7 +72,7 @@ final class SharedMapClient extends AbstractBehavior<Object> {
         this.map = map;
         this.history = history;
         map.watch(context.messageAdapter((Class<Event<String, Long>>) (Class<?>) Event.class, event -> event));
-        map.put(SharedMapHistory.HERE + node, history.started(node), Lifetime.WHILE_HERE);
+        map.put(SharedMapHistory.HERE + node, history.started(node), Lifetime.EPHEMERAL);
         rest();
     }
 
@@ -133,7 +133,7 @@ final class SharedMapClient extends AbstractBehavior<Object> {
             final Duration called = history.now();
             getContext()
                     .pipeToSelf(
-                            map.put(key, 1L, Lifetime.atLeast(SharedMapHistory.LIFETIME)),
+                            map.put(key, 1L, Lifetime.ttl(SharedMapHistory.LIFETIME)),
                             (version, failure) -> new TimedWritten(key, called, version));
         }
         final SharedMapHistory.Call call = history.called("client " + node, history.nextAct());

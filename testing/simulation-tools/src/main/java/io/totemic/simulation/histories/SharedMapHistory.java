@@ -129,7 +129,7 @@ final class SharedMapHistory implements History {
         final PerNode<Command<String, Long>> maps = cluster.spawnOnEach(
                 "map",
                 node -> ReplicatedMap.create(
-                        node, "shared", variation.applyTo(settings).withPatience(PATIENCE)));
+                        node, "shared", variation.applyTo(settings).withTimeout(PATIENCE)));
         cluster.spawnOnEach("client", node -> {
             knowing.remove(node.self());
             followed.remove(node.self());

@@ -29,6 +29,7 @@ import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
+@SuppressWarnings("deprecation") // the single lock must keep working
 final class DistributedLockTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
 final class DurableMapTest {
 
     private static final MapSettings<String, Integer> IN_MEMORY =
-            MapSettings.of(String.class, Integer.class).withPatience(Duration.ofSeconds(12));
+            MapSettings.of(String.class, Integer.class).withTimeout(Duration.ofSeconds(12));
     private static final MapSettings<String, Integer> DURABLE = IN_MEMORY.durable();
     private static final String GROUP = "totemic.map/numbers";
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -149,8 +149,8 @@ final class DurableMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldEndEntriesWithTheirNodeButNotByTheTimeOfAnOutage(final SimulatedCluster simulated) {
         open(simulated, DURABLE);
-        await(on(1).put("here", 1, Lifetime.WHILE_HERE));
-        await(on(1).put("timed", 1, Lifetime.atLeast(Duration.ofSeconds(10))));
+        await(on(1).put("here", 1, Lifetime.EPHEMERAL));
+        await(on(1).put("timed", 1, Lifetime.ttl(Duration.ofSeconds(10))));
 
         cluster.crash(1, 2, 3).runFor(Duration.ofHours(1));
         start();

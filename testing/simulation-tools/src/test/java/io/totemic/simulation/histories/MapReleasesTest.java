@@ -26,7 +26,7 @@ final class MapReleasesTest {
 
     private static ReplicatedMap<String, String> open(final SimulatedCluster cluster, final int node) {
         final MapSettings<String, String> settings =
-                MapSettings.of(String.class, String.class).withPatience(Duration.ofSeconds(3));
+                MapSettings.of(String.class, String.class).withTimeout(Duration.ofSeconds(3));
         return ReplicatedMap.of(cluster.spawn(
                 node,
                 "map",

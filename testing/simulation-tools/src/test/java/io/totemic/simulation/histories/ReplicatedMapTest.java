@@ -50,7 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class ReplicatedMapTest {
 
     private static final MapSettings<String, Integer> SETTINGS =
-            MapSettings.of(String.class, Integer.class).withPatience(Duration.ofSeconds(12));
+            MapSettings.of(String.class, Integer.class).withTimeout(Duration.ofSeconds(12));
 
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration A_WHILE = Duration.ofSeconds(15);
@@ -259,7 +259,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 1, seeds = 1)
     void shouldKeepAnEntryWithTheLongestLifetime(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("a", 1, Lifetime.atLeast(ChronoUnit.FOREVER.getDuration())));
+        await(on(1).put("a", 1, Lifetime.ttl(ChronoUnit.FOREVER.getDuration())));
         cluster.runFor(A_WHILE);
 
         assertThat(valueOn(1, "a")).contains(1);
@@ -270,7 +270,7 @@ final class ReplicatedMapTest {
     void shouldDecideByTheOrderBetweenAnExpiryAndAWriteInFlight(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         final List<Write<String, Integer>> ending = IntStream.range(0, 300)
-                .mapToObj(i -> Write.put("key" + i, 0).lasting(Lifetime.atLeast(SOON)))
+                .mapToObj(i -> Write.put("key" + i, 0).withLifetime(Lifetime.ttl(SOON)))
                 .toList();
         final Place version = await(on(1).write(ending)).orElseThrow();
         cluster.runFor(Duration.ofMillis(1_900));
@@ -292,7 +292,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 3)
     void shouldStayEqualAndEndNothingEarlyWhileClocksDriftAndNodesPause(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("a", 1, Lifetime.atLeast(Duration.ofSeconds(10))));
+        await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(10))));
         cluster.pause(
                 1 + cluster.random().nextInt(3),
                 Duration.ofMillis(500 + cluster.random().nextInt(3_000)));
@@ -310,7 +310,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldRemoveAnEntryAfterItsLifetimeOnAllNodesAtOnePlace(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("a", 1, Lifetime.atLeast(Duration.ofSeconds(5))));
+        await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(5))));
         await(on(1).put("b", 1));
 
         cluster.runFor(Duration.ofSeconds(5));
@@ -326,7 +326,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldKeepWhatIsTouched(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        final Lifetime lifetime = Lifetime.atLeast(Duration.ofSeconds(3));
+        final Lifetime lifetime = Lifetime.ttl(Duration.ofSeconds(3));
         final Place version = await(on(1).put("a", 1, lifetime));
         for (int i = 0; i < 5; i++) {
             cluster.runFor(Duration.ofSeconds(2));
@@ -342,7 +342,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldLoseNothingByItsOwnOutage(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("a", 1, Lifetime.atLeast(Duration.ofSeconds(5))));
+        await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(5))));
         cluster.partition(nodes(1), nodes(2), nodes(3))
                 .runFor(Duration.ofMinutes(10))
                 .join();
@@ -357,7 +357,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldNotBringBackWhatHasEnded(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("a", 1, Lifetime.atLeast(Duration.ofSeconds(5))));
+        await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(5))));
         cluster.partition(nodes(1), nodes(2, 3)).runFor(Duration.ofSeconds(20));
         assertThat(valueOn(1, "a")).contains(1);
         assertThat(valueOn(2, "a")).isEmpty();
@@ -372,7 +372,7 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldCountTimeWithoutClocks(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("a", 1, Lifetime.atLeast(Duration.ofSeconds(8))));
+        await(on(1).put("a", 1, Lifetime.ttl(Duration.ofSeconds(8))));
         for (int node = 1; node <= 3; node++) {
             cluster.act(new Action.JumpClock(
                     NodeId.of(node), Duration.ofSeconds(3L * (2 - node)).toNanos()));
@@ -394,7 +394,7 @@ final class ReplicatedMapTest {
                 IntStream.range(0, 5_000).mapToObj(i -> Write.put("key" + i, i)).toList();
         await(on(2).write(many));
         cluster.crash(5).awaitRing(A_WHILE, 1, 2, 3, 4);
-        await(on(2).put("ending", 1, Lifetime.atLeast(Duration.ofSeconds(1))));
+        await(on(2).put("ending", 1, Lifetime.ttl(Duration.ofSeconds(1))));
         cluster.start(5)
                 .awaitOneRing()
                 .runFor(Duration.ofMillis(1 + simulated.random().nextInt(20)));
@@ -412,8 +412,8 @@ final class ReplicatedMapTest {
     void shouldEndAnEntryAndContinueItsTimeWhileTheMapIsSent(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
         await(on(1).put("x".repeat(1_500_000), 0));
-        await(on(1).put("during", 1, Lifetime.atLeast(Duration.ofSeconds(2))));
-        await(on(1).put("after", 1, Lifetime.atLeast(Duration.ofSeconds(20))));
+        await(on(1).put("during", 1, Lifetime.ttl(Duration.ofSeconds(2))));
+        await(on(1).put("after", 1, Lifetime.ttl(Duration.ofSeconds(20))));
         cluster.kill(3).start(3).awaitOneRing();
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(50_000_000L, 0))
                 .runFor(SOON);
@@ -434,8 +434,8 @@ final class ReplicatedMapTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldRemoveTheEntriesOfANodeThatIsLost(final SimulatedCluster simulated) {
         open(simulated, SETTINGS);
-        await(on(1).put("1", 1, Lifetime.WHILE_HERE));
-        await(on(2).put("2", 2, Lifetime.WHILE_HERE));
+        await(on(1).put("1", 1, Lifetime.EPHEMERAL));
+        await(on(2).put("2", 2, Lifetime.EPHEMERAL));
         await(on(1).put("3", 3));
 
         cluster.crash(1).awaitRing(A_WHILE, 2, 3).runFor(SOON);

@@ -17,6 +17,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * What only one node has at a time: a singleton and a lock. Reports when this node gets and loses them, by the clock
  * that all processes of a host share.
  */
+@SuppressWarnings("deprecation") // the single lock must keep working
 public final class Duties {
 
     /** A word of reports. */

@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * A child of a scenario with a durable map and a lock table. It uses only the released API, so that it runs on the jars
  * of other builds too. Its own commands are answered by a line {@code SAID ...}.
  */
+@SuppressWarnings("deprecation") // this class also runs on the jars of releases that lack the new names
 public final class Application {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final long PAUSE_MS = 5;
@@ -76,7 +77,6 @@ public final class Application {
         return ConfigFactory.load(ConfigFactory.parseFile(configFile));
     }
 
-    @SuppressWarnings("deprecation") // this class also runs on the jars of releases that lack the new names
     private String answer(final String[] words) {
         try {
             return switch (words[0]) {

@@ -68,7 +68,7 @@ public final class Archive {
                         MapSettings.of(Integer.class, byte[].class)
                                 .durable()
                                 .withLimitBytes(1 << 30)
-                                .withPatience(Duration.ofMinutes(3))),
+                                .withTimeout(Duration.ofMinutes(3))),
                 Integer.parseInt(arguments[1]));
         ManagementServer.serve(
                 totemic,
