@@ -6,7 +6,16 @@ package io.totemic.daemon;
 
 import io.totemic.daemon.demo.DemoCommand;
 import io.totemic.daemon.demo.DemoNodeCommand;
+import io.totemic.daemon.doctor.DoctorCommand;
+import io.totemic.daemon.keys.KeygenCommand;
+import io.totemic.daemon.keys.RekeyCommand;
+import io.totemic.daemon.node.NodeCommand;
+import io.totemic.daemon.node.NodeStart;
+import io.totemic.daemon.node.WarmUpCommand;
 import io.totemic.daemon.notify.NotifydCommand;
+import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.process.JavaProcess;
+import io.totemic.daemon.recorder.BlackboxCommand;
 import io.totemic.daemon.state.DataCommand;
 import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
@@ -142,7 +151,7 @@ public final class Daemon implements Runnable {
     }
 
     /** A command line with all commands. */
-    static CommandLine commandLine() {
+    public static CommandLine commandLine() {
         final CommandLine commandLine = new CommandLine(new Daemon());
         for (final String name : COMMANDS) {
             add(commandLine, name);
@@ -154,7 +163,7 @@ public final class Daemon implements Runnable {
      * A command line with only this command, or with all if there is none of that name. The start of a node thus loads
      * no class of the other commands.
      */
-    static CommandLine commandLine(final String name) {
+    public static CommandLine commandLine(final String name) {
         if (!COMMANDS.contains(name) || name.equals(HELP)) {
             return commandLine();
         }
@@ -181,18 +190,12 @@ public final class Daemon implements Runnable {
         specification.commandLine().usage(System.out);
     }
 
-    /** The version of the jar. */
-    static String version() {
-        final String version = Daemon.class.getPackage().getImplementationVersion();
-        return version == null ? "(not packaged)" : version;
-    }
-
     /** Provides the version to picocli. */
     static final class Version implements CommandLine.IVersionProvider {
 
         @Override
         public String[] getVersion() {
-            return new String[] {"totemic " + version()};
+            return new String[] {"totemic " + JavaProcess.version()};
         }
     }
 }

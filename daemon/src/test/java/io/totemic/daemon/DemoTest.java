@@ -6,6 +6,8 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.process.JavaProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

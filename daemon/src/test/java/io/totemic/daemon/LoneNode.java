@@ -13,14 +13,14 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 
 /** The configuration of a single node on loopback, without encryption. */
-final class LoneNode {
+public final class LoneNode {
 
-    static final NodeId SELF = NodeId.of(1);
-    static final String CLUSTER = "alone";
+    public static final NodeId SELF = NodeId.of(1);
+    public static final String CLUSTER = "alone";
 
     private LoneNode() {}
 
-    static ClusterConfig config(final Path stateDirectory, final int udpPort) throws ConfigException {
+    public static ClusterConfig config(final Path stateDirectory, final int udpPort) throws ConfigException {
         return ClusterConfig.fromText("""
                 totem {
                     version: 2
@@ -43,7 +43,7 @@ final class LoneNode {
                 """.formatted(CLUSTER, udpPort, stateDirectory));
     }
 
-    static int freeUdpPort() throws IOException {
+    public static int freeUdpPort() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }

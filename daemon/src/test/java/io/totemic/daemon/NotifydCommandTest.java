@@ -6,6 +6,7 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.daemon.node.RunningNode;
 import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.journal.NodeEvent;
 import io.totemic.management.ManagementSettings;

@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.demo;
 
-import io.totemic.daemon.KeyFile;
+import io.totemic.daemon.keys.KeyFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

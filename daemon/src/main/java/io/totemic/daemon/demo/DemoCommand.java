@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.demo;
 
-import io.totemic.daemon.ExitStatus;
-import io.totemic.daemon.ShutdownSignal;
+import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.process.ShutdownSignal;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -5,12 +5,12 @@
 package io.totemic.daemon.notify;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.totemic.daemon.DurationConverter;
-import io.totemic.daemon.JavaProcess;
-import io.totemic.daemon.ShutdownSignal;
 import io.totemic.daemon.notify.core.NodeEvents;
 import io.totemic.daemon.notify.core.Report;
 import io.totemic.daemon.notify.core.Reporter;
+import io.totemic.daemon.process.DurationConverter;
+import io.totemic.daemon.process.JavaProcess;
+import io.totemic.daemon.process.ShutdownSignal;
 import io.totemic.ipc.linux.SystemLog;
 import io.totemic.management.status.NodeQuestion;
 import java.io.File;

@@ -5,7 +5,7 @@
 package io.totemic.daemon.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Backup;
 import java.io.IOException;

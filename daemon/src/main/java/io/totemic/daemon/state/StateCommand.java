@@ -6,7 +6,7 @@ package io.totemic.daemon.state;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.state.StateInspection.ConfigFile;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateDirectory;

@@ -5,7 +5,7 @@
 package io.totemic.daemon.state;
 
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.HostReset;
+import io.totemic.daemon.host.HostReset;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;

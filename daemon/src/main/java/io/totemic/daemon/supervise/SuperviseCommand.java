@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.supervise;
 
-import io.totemic.daemon.DurationConverter;
-import io.totemic.daemon.ShutdownSignal;
+import io.totemic.daemon.process.DurationConverter;
+import io.totemic.daemon.process.ShutdownSignal;
 import io.totemic.supervision.core.RestartPolicy;
 import io.totemic.supervision.core.SupervisionSettings;
 import java.io.File;

@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.supervise;
 
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.protocol.Effects;
 import io.totemic.supervision.core.Supervision;
 import io.totemic.supervision.core.SupervisionEffect;

@@ -5,11 +5,12 @@
 package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.compare.GroupSections;
+import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.benchmarks.maps.MapSections;
 import io.totemic.benchmarks.turns.Samples;
 import io.totemic.benchmarks.turns.Section;
 import io.totemic.benchmarks.turns.Timing;
-import io.totemic.systemtests.Build;
+import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.RingOptions;
@@ -118,7 +119,7 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
         final MapSections maps = new MapSections(timing, report(), options);
         switch (part) {
             case OUTAGES ->
-                runCommand(part, Commands.java(Bench.class.getName(), "outages", "--table=" + file(part, ".md")));
+                runCommand(part, Commands.java(BenchProgram.MAIN_CLASS, "outages", "--table=" + file(part, ".md")));
             case CLIENTS -> plot(compare(part, groups.clients()));
             case EMBEDDED -> compare(part, groups.embedded(baseline()));
             case MAPS -> compare(part, maps.inMemory());
@@ -134,7 +135,7 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
                                 "-Xms4g",
                                 "-Xmx4g",
                                 "-Xmn128m",
-                                Bench.class.getName(),
+                                BenchProgram.MAIN_CLASS,
                                 "map",
                                 "--entries=1000000"));
         }

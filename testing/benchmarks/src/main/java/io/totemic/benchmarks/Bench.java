@@ -17,7 +17,7 @@ import io.totemic.benchmarks.micro.CipherCommand;
 import io.totemic.benchmarks.micro.MicroCommand;
 import io.totemic.benchmarks.vqsim.VqsimCommand;
 import io.totemic.daemon.CommandProvider;
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.systemtests.SystemTests;
 import java.util.List;
 import java.util.Set;

@@ -5,6 +5,7 @@
 package io.totemic.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.totemic.benchmarks.harness.Median;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;

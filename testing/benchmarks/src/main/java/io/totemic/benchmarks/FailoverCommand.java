@@ -5,6 +5,9 @@
 package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.compare.TokenStability;
+import io.totemic.benchmarks.harness.Figures;
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.harness.Table;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.systemtests.harness.Cluster;

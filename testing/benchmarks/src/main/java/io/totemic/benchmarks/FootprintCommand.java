@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks;
 
+import io.totemic.benchmarks.harness.Figures;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ProcessFigures;
 import io.totemic.systemtests.harness.Ring;

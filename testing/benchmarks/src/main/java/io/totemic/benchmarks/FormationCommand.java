@@ -4,6 +4,9 @@
  */
 package io.totemic.benchmarks;
 
+import io.totemic.benchmarks.harness.Figures;
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.harness.Table;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Namespaces;

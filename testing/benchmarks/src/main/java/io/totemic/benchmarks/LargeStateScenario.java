@@ -6,6 +6,7 @@ package io.totemic.benchmarks;
 
 import io.totemic.Replicas;
 import io.totemic.Totemic;
+import io.totemic.benchmarks.harness.LoopbackNodes;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Histograms;

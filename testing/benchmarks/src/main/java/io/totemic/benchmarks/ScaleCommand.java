@@ -5,6 +5,8 @@
 package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.compare.GrowthComparison;
+import io.totemic.benchmarks.harness.Figures;
+import io.totemic.benchmarks.harness.Table;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;

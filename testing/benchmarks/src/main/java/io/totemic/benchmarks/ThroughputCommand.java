@@ -4,6 +4,8 @@
  */
 package io.totemic.benchmarks;
 
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.harness.Table;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.ProcessFigures;
 import io.totemic.systemtests.harness.Ring;

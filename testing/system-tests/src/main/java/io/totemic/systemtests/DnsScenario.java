@@ -8,7 +8,7 @@ import io.totemic.ClusterView;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.LoggingConfig;
 import io.totemic.config.NodeConfig;
-import io.totemic.daemon.NodeLogging;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.systemtests.harness.Cluster;

@@ -6,6 +6,7 @@ package io.totemic.systemtests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.protocol.Capabilities;
+import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
-import io.totemic.benchmarks.Figures;
+import io.totemic.benchmarks.harness.Figures;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
-import io.totemic.benchmarks.Median;
+import io.totemic.benchmarks.harness.Median;
 import io.totemic.benchmarks.turns.Entrant;
 import io.totemic.benchmarks.turns.Network;
 import io.totemic.benchmarks.turns.Timing;

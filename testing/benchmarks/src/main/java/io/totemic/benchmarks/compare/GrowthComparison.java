@@ -4,8 +4,8 @@
  */
 package io.totemic.benchmarks.compare;
 
-import io.totemic.benchmarks.Median;
-import io.totemic.benchmarks.Table;
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.harness.Table;
 import io.totemic.systemtests.harness.Report;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.ScenarioFailure;

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
-import io.totemic.benchmarks.Bench;
+import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -49,7 +49,7 @@ final class JGroupsMembers extends Cluster {
                 + nodes(setting.nodes()).stream()
                         .map(each -> hosts.address(each) + "[" + TCP_PORT + "]")
                         .collect(Collectors.joining(",")));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), BenchProgram.MAIN_CLASS));
         command.addAll(List.of("compare-jgroups", "--stack", stack, "--node-id", String.valueOf(node)));
         command.add("--tuned=" + isTuned);
         return start(node, command);

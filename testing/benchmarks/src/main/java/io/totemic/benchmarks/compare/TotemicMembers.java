@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
-import io.totemic.benchmarks.Bench;
+import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
 import io.totemic.systemtests.harness.Hosts;
@@ -18,7 +18,7 @@ import java.util.List;
 final class TotemicMembers extends Ring {
 
     private final String listener;
-    private List<String> program = Commands.java(Bench.class.getName(), "compare-totemic");
+    private List<String> program = Commands.java(BenchProgram.MAIN_CLASS, "compare-totemic");
 
     /**
      * With these lines of section totem.

@@ -4,8 +4,8 @@
  */
 package io.totemic.benchmarks.maps;
 
-import io.totemic.benchmarks.Median;
-import io.totemic.benchmarks.Table;
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.harness.Table;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Scenario;

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.maps;
 
-import io.totemic.benchmarks.Bench;
+import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Hosts;
@@ -60,7 +60,7 @@ final class MapCluster extends Cluster {
         final List<String> command = new ArrayList<>(hosts.in(node));
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(JVM_FLAGS);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), BenchProgram.MAIN_CLASS));
         command.addAll(List.of("compare-maps-" + system, "--node-id=" + node, "--directory=" + directory()));
         command.add("--addresses=" + nodes(NODES).stream().map(hosts::address).collect(Collectors.joining(",")));
         command.addAll(arguments);

@@ -5,7 +5,7 @@
 package io.totemic.benchmarks.maps;
 
 import io.totemic.Totemic;
-import io.totemic.benchmarks.LoopbackNodes;
+import io.totemic.benchmarks.harness.LoopbackNodes;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.turns;
 
-import io.totemic.benchmarks.Median;
+import io.totemic.benchmarks.harness.Median;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.turns;
 
-import io.totemic.benchmarks.Median;
+import io.totemic.benchmarks.harness.Median;
 import io.totemic.systemtests.harness.Report;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.commands;
 
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.picture.SpaceTimeDiagram;
 import io.totemic.simulation.picture.Story;
 import io.totemic.simulation.picture.Timeline;

@@ -6,7 +6,7 @@ package io.totemic.simulation.commands;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.histories.Histories;
 import io.totemic.simulation.histories.HistoryKind;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.commands;
 
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.mutant.Mutant;
 import io.totemic.simulation.mutant.MutantException;
 import io.totemic.simulation.mutant.MutantOutcome;

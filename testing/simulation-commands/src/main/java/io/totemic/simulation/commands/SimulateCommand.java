@@ -6,8 +6,8 @@ package io.totemic.simulation.commands;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.totemic.daemon.DurationConverter;
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.DurationConverter;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.RunRecord;
 import io.totemic.simulation.RunTotals;
 import io.totemic.simulation.Simulation;

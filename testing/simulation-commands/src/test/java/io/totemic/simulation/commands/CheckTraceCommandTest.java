@@ -6,7 +6,7 @@ package io.totemic.simulation.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.Simulation;
 import io.totemic.simulation.SimulationOptions;
 import io.totemic.simulation.schedule.FaultProfile;

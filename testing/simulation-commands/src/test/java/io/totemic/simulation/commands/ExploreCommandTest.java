@@ -6,7 +6,7 @@ package io.totemic.simulation.commands;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.histories.HistoryKind;
 import io.totemic.simulation.schedule.FaultProfile;
 import java.io.PrintWriter;

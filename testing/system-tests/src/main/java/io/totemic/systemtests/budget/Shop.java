@@ -6,7 +6,7 @@ package io.totemic.systemtests.budget;
 
 import com.typesafe.config.ConfigFactory;
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.NodeLogging;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.embedded.NodeBuilder;
 import io.totemic.systemtests.harness.Child;

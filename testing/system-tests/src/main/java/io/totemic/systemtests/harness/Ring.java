@@ -6,7 +6,6 @@ package io.totemic.systemtests.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.totemic.systemtests.SystemTests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -151,7 +150,7 @@ public class Ring extends Cluster {
     /** The command line of a child of this module; flags are for its JVM. */
     public static List<String> child(final String name, final String... flags) {
         final List<String> words = new ArrayList<>(List.of(flags));
-        words.addAll(List.of(SystemTests.class.getName(), name));
+        words.addAll(List.of("io.totemic.systemtests.SystemTests", name));
         return Commands.java(words.toArray(String[]::new));
     }
 

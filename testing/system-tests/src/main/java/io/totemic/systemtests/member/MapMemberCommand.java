@@ -6,7 +6,7 @@ package io.totemic.systemtests.member;
 
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.NodeLogging;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.NodeId;

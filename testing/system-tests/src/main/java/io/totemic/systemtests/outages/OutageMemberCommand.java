@@ -6,7 +6,7 @@ package io.totemic.systemtests.outages;
 
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.NodeLogging;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;

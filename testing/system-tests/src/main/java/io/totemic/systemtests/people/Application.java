@@ -8,7 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.NodeLogging;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;

@@ -7,7 +7,7 @@ package io.totemic.systemtests.people;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.NodeLogging;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.map.MapSettings;

@@ -11,7 +11,7 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.storage.LivesFile;
-import io.totemic.systemtests.Build;
+import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;

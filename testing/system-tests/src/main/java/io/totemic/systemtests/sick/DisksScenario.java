@@ -4,7 +4,7 @@
  */
 package io.totemic.systemtests.sick;
 
-import io.totemic.daemon.ExitStatus;
+import io.totemic.daemon.process.ExitStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;

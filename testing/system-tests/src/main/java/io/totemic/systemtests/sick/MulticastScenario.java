@@ -4,7 +4,7 @@
  */
 package io.totemic.systemtests.sick;
 
-import io.totemic.systemtests.Build;
+import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.Ring;

@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.doctor;
+
+import io.totemic.daemon.host.TrustedPath;
+import io.totemic.daemon.node.NodeStart;
+import io.totemic.management.ManagementSettings;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Checks whether this host can run Totemic in the place of Corosync, while either of them runs or none. */
+@Command(
+        name = "doctor",
+        mixinStandardHelpOptions = true,
+        description = "Check this host before it switches from Corosync; changes nothing.",
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {"0:no obstacle was found", "1:there are obstacles"})
+public final class DoctorCommand implements Callable<Integer> {
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec specification;
+
+    @Option(
+            names = {"--config", "-c"},
+            paramLabel = "FILE",
+            defaultValue = "/etc/corosync/corosync.conf",
+            description = "Configuration file; ${DEFAULT-VALUE} by default.")
+    private Path configFile;
+
+    @Option(
+            names = "--node-id",
+            paramLabel = "N",
+            description = "Id of this node in the nodelist; by default, the one with an address of this host.")
+    private Long nodeId;
+
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            defaultValue = NodeStart.DEFAULT_HTTP,
+            description = "Address that the HTTP server will have; ${DEFAULT-VALUE} by default.")
+    private String http;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        final ManagementSettings server;
+        try {
+            server = ManagementSettings.parse(http);
+        } catch (final IllegalArgumentException mistake) {
+            throw new CommandLine.ParameterException(specification.commandLine(), mistake.getMessage());
+        }
+        final Diagnosis diagnosis = new Diagnosis(specification.commandLine().getOut());
+        if (!TrustedPath.isRoot()) {
+            diagnosis.warning("user", "only root sees what the service will see", "run this command as root");
+        }
+        final Path root = Path.of("/");
+        final NodeExamination node = new NodeExamination(diagnosis, configFile, new HostProcesses(root));
+        node.examine(nodeId);
+        node.examineHttp(server);
+        final HostExamination host = new HostExamination(diagnosis, root);
+        host.examineServiceOptions();
+        host.examineJava();
+        host.examineMounts();
+        host.examineNeighbours();
+        new ResourceExamination(diagnosis, root).examine();
+        return diagnosis.conclude();
+    }
+}

@@ -1,0 +1,2 @@
+/** {@code totemic keygen} and {@code totemic rekey}, and what a running node does for them. */
+package io.totemic.daemon.keys;

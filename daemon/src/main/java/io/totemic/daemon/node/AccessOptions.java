@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.node;
+
+import io.totemic.management.ManagementSettings;
+import io.totemic.management.access.AccessSettings;
+import io.totemic.management.access.HttpsSettings;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of {@code totemic node} for HTTPS, and for changes over HTTP. */
+final class AccessOptions {
+
+    @Option(names = "--https", paramLabel = "HOST:PORT", description = "Also serve HTTPS, at this address.")
+    private String https;
+
+    @Option(names = "--https-certificate", paramLabel = "FILE", description = "Certificate chain of the node, as PEM.")
+    private Path certificate;
+
+    @Option(names = "--https-key", paramLabel = "FILE", description = "Private key of that certificate, as PEM.")
+    private Path key;
+
+    @Option(
+            names = "--https-client-ca",
+            paramLabel = "FILE",
+            description = "Authorities, as PEM, whose certificates admit clients to changes, entries and backups.")
+    private Path clientAuthorities;
+
+    @Option(
+            names = "--http-token-file",
+            paramLabel = "FILE",
+            description = "Bearer token that admits clients to changes, entries and backups.")
+    private Path tokenFile;
+
+    @Option(names = "--http-writable", description = "Allow changes with the token or a client certificate.")
+    private boolean isWritable;
+
+    /**
+     * The settings; no file is read.
+     *
+     * @throws IllegalArgumentException if the options do not fit together, with a message for the operator
+     */
+    AccessSettings settings() {
+        final AccessSettings settings = new AccessSettings(httpsSettings(), Optional.ofNullable(tokenFile), isWritable);
+        if (isWritable && !settings.hasCredentials()) {
+            throw new IllegalArgumentException("--http-writable needs --http-token-file or --https-client-ca");
+        }
+        return settings;
+    }
+
+    private Optional<HttpsSettings> httpsSettings() {
+        if (https == null && certificate == null && key == null && clientAuthorities == null) {
+            return Optional.empty();
+        }
+        if (https == null || certificate == null || key == null) {
+            throw new IllegalArgumentException("HTTPS needs all of --https, --https-certificate and --https-key");
+        }
+        final ManagementSettings address = ManagementSettings.parse(https);
+        return Optional.of(new HttpsSettings(
+                address.host(), address.port(), certificate, key, Optional.ofNullable(clientAuthorities)));
+    }
+}

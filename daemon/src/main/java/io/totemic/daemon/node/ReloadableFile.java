@@ -1,0 +1,224 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.node;
+
+import io.totemic.TotemicNode;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.ConfigChange;
+import io.totemic.config.ConfigEdition;
+import io.totemic.config.ConfigException;
+import io.totemic.config.LoggingConfig;
+import io.totemic.config.WrittenKeys;
+import io.totemic.daemon.keys.KeyReload;
+import io.totemic.daemon.logging.NodeLogging;
+import io.totemic.daemon.process.StartFailure;
+import io.totemic.ipc.ServedConfiguration;
+import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.NodeId;
+import io.totemic.totem.reload.ConfigurationFile;
+import io.totemic.totem.reload.core.Reading;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * The configuration file of the node in this process, with the files that belong to it: the cluster key, and the users
+ * whose programs may connect. {@link ConfigEdition#changesTo} says what can change while the node runs.
+ */
+final class ReloadableFile implements ConfigurationFile {
+
+    private static final Logger CFG = NodeLoggers.get("totemic.CFG");
+
+    private static final long ANSWER_WITHIN_S = 5;
+
+    /** What was read, and is to be applied. */
+    private record Next(
+            ConfigEdition edition,
+            SortedMap<String, WrittenKeys.Value> written,
+            boolean isClusterChanged,
+            LoggingConfig logging) {}
+
+    private final Path file;
+
+    /** One thread, so that a file is compared with the configuration that the reload before it has left. */
+    private final ExecutorService blocking;
+
+    private ConfigEdition running;
+    private final CompletableFuture<String> outdated = new CompletableFuture<>();
+    private volatile long version;
+    private volatile SortedMap<NodeId, Long> versions = new TreeMap<>();
+    private volatile TotemicNode node;
+    private volatile KeyReload keys;
+    private volatile ServedConfiguration clients;
+    private volatile Consumer<ConfigEdition> afterReload = edition -> {};
+
+    /** For a node that runs with {@code running}, which was read from {@code file}. */
+    ReloadableFile(final Path file, final ConfigEdition running) {
+        this.file = file;
+        this.running = running;
+        version = running.config().totem().configVersion();
+        blocking = Executors.newSingleThreadExecutor(task -> {
+            final Thread thread = new Thread(task, "totemic-reload");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    Path path() {
+        return file;
+    }
+
+    /** Reloads change this node, from now on. */
+    void change(final TotemicNode changed) {
+        keys = new KeyReload(changed.keys());
+        node = changed;
+    }
+
+    /** Reloads change what these clients see, from now on. */
+    void tellClients(final ServedConfiguration configuration) {
+        clients = configuration;
+        blocking.execute(this::publishVersions);
+    }
+
+    /** Passes each edition that a reload has applied to {@code follower}, from now on. */
+    void afterReload(final Consumer<ConfigEdition> follower) {
+        afterReload = follower;
+    }
+
+    /** Completes with the reason if the node must end, because the others have a later file. */
+    CompletionStage<String> whenOutdated() {
+        return outdated;
+    }
+
+    @Override
+    public long version() {
+        return version;
+    }
+
+    @Override
+    public void onVersions(final SortedMap<NodeId, Long> told) {
+        versions = told;
+        blocking.execute(this::publishVersions);
+    }
+
+    private void publishVersions() {
+        if (clients != null) {
+            clients.changeVersions(versions);
+        }
+    }
+
+    @Override
+    public void onOutdated(final long higherVersion) {
+        blocking.execute(() -> outdated.complete("Received config version (" + Long.toUnsignedString(higherVersion)
+                + ") is different than my config version (" + Long.toUnsignedString(version) + ")! Exiting. Copy "
+                + file + " from another node"));
+    }
+
+    @Override
+    public CompletionStage<Reading> read() {
+        return CompletableFuture.supplyAsync(this::reading, blocking);
+    }
+
+    private Reading reading() {
+        if (node == null) {
+            return new Reading.Refused("the node is still being started");
+        }
+        try {
+            final ConfigEdition next = ConfigEdition.read(file);
+            final List<String> refusals = new ArrayList<>();
+            boolean isClusterChanged = false;
+            LoggingConfig logging = null;
+            for (final ConfigChange change : running.changesTo(next)) {
+                if (change instanceof ConfigChange.Logging changed) {
+                    logging = changed.logging();
+                    NodeLogging.checkFiles(logging);
+                } else if (change instanceof ConfigChange.NeedsRestart refused) {
+                    refusals.add(refused.setting().toString());
+                } else {
+                    isClusterChanged = true;
+                }
+            }
+            if (next.config().nodeList().find(node.self()).isEmpty()) {
+                refusals.add(file + ": nodelist does not have node " + node.self() + ", which is this node: stop it");
+            }
+            if (refusals.isEmpty() && isClusterChanged) {
+                refusalOf(next.config()).lines().map(rule -> file + ": " + rule).forEach(refusals::add);
+            }
+            if (!refusals.isEmpty()) {
+                return new Reading.Refused(String.join("\n", refusals));
+            }
+            final Next read = new Next(next, WrittenKeys.read(file), isClusterChanged, logging);
+            final String keyName = keys.load(next.config().protection());
+            return new Reading.Ready(() -> apply(read), next.sharedText(keyName), isClusterChanged);
+        } catch (final ConfigException refused) {
+            return new Reading.Refused(refused.getMessage());
+        } catch (final StartFailure notPossible) {
+            return new Reading.Refused(file + ": " + notPossible.getMessage());
+        } catch (final NoSuchFileException absent) {
+            return new Reading.Refused(absent.getFile() + ": there is no such file");
+        } catch (final IOException unreadable) {
+            return new Reading.Refused(file + ": cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    /** Why the ring could not change to this configuration; empty if it could. */
+    private String refusalOf(final ClusterConfig next) {
+        try {
+            return node.services().refusalOf(next).toCompletableFuture().get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
+        } catch (final ExecutionException | TimeoutException failure) {
+            return "the node does not answer: " + failure;
+        } catch (final InterruptedException ending) {
+            Thread.currentThread().interrupt();
+            return "the node is ending";
+        }
+    }
+
+    /** Called on the ring loop, at the same place in the order on all members. */
+    private void apply(final Next next) {
+        version = next.edition().config().totem().configVersion();
+        if (next.isClusterChanged()) {
+            node.services().reconfigure(next.edition().config()).whenComplete((done, failure) -> {
+                if (failure != null) {
+                    CFG.error("{} was not applied: {}", file, failure.getMessage());
+                }
+            });
+        }
+        blocking.execute(() -> applyRest(next));
+    }
+
+    private void applyRest(final Next next) {
+        next.edition().config().notices().stream()
+                .filter(notice -> running.config().notices().stream()
+                        .noneMatch(known -> known.key().equals(notice.key())))
+                .forEach(notice -> CFG.warn("{}", notice));
+        running = next.edition();
+        if (next.logging() != null) {
+            try {
+                NodeLogging.change(next.logging());
+            } catch (final StartFailure refused) {
+                // It could be written a moment ago.
+                CFG.error(refused.getMessage());
+            }
+        }
+        if (clients != null) {
+            clients.change(running.config(), next.written());
+        }
+        keys.activate();
+        afterReload.accept(running);
+    }
+}

@@ -1,0 +1,238 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.Instrumentation;
+import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.ConfigEdition;
+import io.totemic.daemon.keys.RekeyFiles;
+import io.totemic.daemon.keys.RekeyRequestWatcher;
+import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.process.StartFailure;
+import io.totemic.management.ManagementServer;
+import io.totemic.management.ManagementSettings;
+import io.totemic.membership.StateFileException;
+import io.totemic.protocol.NodeId;
+import io.totemic.storage.StateDirectory;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.BootstrapSetup;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** A node in this process, with its actor system and its HTTP server. */
+public final class RunningNode {
+
+    private static final long SLOW_START_S = 30;
+    private static final long STOP_DEADLINE_S = 10;
+
+    private final ActorSystem<Void> system;
+    private final Totemic totemic;
+    private final InetSocketAddress httpAddress;
+    private final Optional<InetSocketAddress> httpsAddress;
+
+    private RunningNode(
+            final ActorSystem<Void> system,
+            final Totemic totemic,
+            final InetSocketAddress httpAddress,
+            final Optional<InetSocketAddress> httpsAddress) {
+        this.system = system;
+        this.totemic = totemic;
+        this.httpAddress = httpAddress;
+        this.httpsAddress = httpsAddress;
+    }
+
+    /**
+     * Starts the node, then its HTTP server. Returns when both are up; a ring may have been formed before that.
+     *
+     * @param config the configuration of the cluster
+     * @param self id of the node to start
+     * @param http where HTTP is served
+     * @throws StartFailure if one of them cannot be started; nothing is left running in that case
+     */
+    public static RunningNode start(final ClusterConfig config, final NodeId self, final ManagementSettings http)
+            throws StartFailure {
+        return start(config, self, http, Instrumentation.NONE);
+    }
+
+    /** Like the previous method, for a node that is observed or disturbed. */
+    public static RunningNode start(
+            final ClusterConfig config,
+            final NodeId self,
+            final ManagementSettings http,
+            final Instrumentation instrumentation)
+            throws StartFailure {
+        return start(config, self, http, instrumentation, (system, totemic) -> {});
+    }
+
+    /**
+     * Like the previous method, for a node that can reload its configuration file.
+     *
+     * @param file the configuration of the cluster
+     * @throws StartFailure if the file is refused, or the node or its HTTP server cannot be started; nothing is left
+     *     running in that case
+     */
+    public static RunningNode start(
+            final Path file, final NodeId self, final ManagementSettings http, final Instrumentation instrumentation)
+            throws StartFailure {
+        final ConfigEdition edition = NodeStart.load(file);
+        final ReloadableFile reloadable = new ReloadableFile(file, edition);
+        return start(
+                edition.config(),
+                self,
+                http,
+                instrumentation.withFile(reloadable),
+                (system, totemic) -> reloadable.change(totemic));
+    }
+
+    /**
+     * Like the previous method, with a callback that needs the node but not HTTP.
+     *
+     * @param onRing called when the links of the node are up; an exception makes the start fail
+     * @throws StartFailure if the node or its HTTP server cannot be started; nothing is left running in that case
+     */
+    static RunningNode start(
+            final ClusterConfig config,
+            final NodeId self,
+            final ManagementSettings http,
+            final Instrumentation instrumentation,
+            final BiConsumer<ActorSystem<?>, Totemic> onRing)
+            throws StartFailure {
+        final ClassLoader loader = new PekkoManifests(RunningNode.class.getClassLoader());
+        final ActorSystem<Void> system = ActorSystem.create(
+                Behaviors.empty(),
+                "totemic",
+                BootstrapSetup.create(systemConfig(loader)).withClassloader(loader));
+        try {
+            final Totemic totemic = Totemic.get(system);
+            final ManagementServer server =
+                    new ManagementServer(system, totemic, config, new ServedKeyMap(system), http);
+            // A node that cannot serve HTTP must never appear on the ring. But starting the server takes a third of the
+            // time until there is a ring, so only its port is checked first.
+            server.tryPort();
+            started("the node", system, instrumentation.start(totemic, TotemicSettings.of(config, self)));
+            onRing.accept(system, totemic);
+            final InetSocketAddress httpAddress = started("its HTTP server", system, server.start());
+            CoordinatedShutdown.get(system)
+                    .addTask(CoordinatedShutdown.PhaseServiceUnbind(), "totemic-http", server::stop);
+            final RekeyRequestWatcher desk = new RekeyRequestWatcher(
+                    new RekeyFiles(StateDirectory.of(config, self)),
+                    totemic.keys(),
+                    config.protection().key());
+            CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseServiceUnbind(), "totemic-rekey", () -> {
+                desk.close();
+                return CompletableFuture.completedFuture(Done.getInstance());
+            });
+            return new RunningNode(system, totemic, httpAddress, server.httpsAddress());
+        } catch (final Exception failure) {
+            if (failure instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            stop(system);
+            throw StartFailure.of(failure);
+        }
+    }
+
+    /** The extension, for joining groups. */
+    public Totemic totemic() {
+        return totemic;
+    }
+
+    /** The actor system, for spawning listeners. */
+    public ActorSystem<Void> system() {
+        return system;
+    }
+
+    /** The URL of the HTTP server, as {@code http://HOST:PORT}. */
+    public String httpUrl() {
+        return "http://" + authorityOf(httpAddress);
+    }
+
+    /** The same for HTTPS, if it is served. */
+    Optional<String> httpsUrl() {
+        return httpsAddress.map(address -> "https://" + authorityOf(address));
+    }
+
+    private static String authorityOf(final InetSocketAddress address) {
+        final String host = address.getAddress().getHostAddress();
+        return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort();
+    }
+
+    /**
+     * Waits until the node has terminated.
+     *
+     * @throws StartFailure with status 15 if the node or anything else in its actor system has failed, or 16 if a
+     *     file of the state directory was the cause
+     * @throws InterruptedException if the waiting thread is interrupted
+     */
+    public void awaitEnd() throws StartFailure, InterruptedException {
+        try {
+            totemic.whenTerminated().toCompletableFuture().get();
+        } catch (final ExecutionException failed) {
+            if (failed.getCause() instanceof StateFileException) {
+                throw StartFailure.of(failed);
+            }
+            throw new StartFailure(
+                    ExitStatus.FATAL, "FATAL: the node has failed and left the ring: " + failed.getCause());
+        }
+        final boolean isStopped = CoordinatedShutdown.get(system)
+                .getShutdownReason()
+                .filter(CoordinatedShutdown.jvmExitReason()::equals)
+                .isPresent();
+        if (!isStopped) {
+            throw new StartFailure(ExitStatus.FATAL, "FATAL: the actor system of the node has ended after an error");
+        }
+    }
+
+    /** Leaves the ring and stops everything. Returns after ten seconds at most. Can be called more than once. */
+    public void stop() {
+        stop(system);
+    }
+
+    private static void stop(final ActorSystem<Void> system) {
+        try {
+            completed(CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason()), STOP_DEADLINE_S);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (final ExecutionException | TimeoutException unfinished) {
+            system.log().warn("The shutdown was not completed: {}", unfinished.toString());
+        }
+    }
+
+    /** Waits without a limit: on a busy host, a node that gave up would only be started again, and no faster. */
+    private static <T> T started(final String what, final ActorSystem<Void> system, final CompletionStage<T> stage)
+            throws InterruptedException, ExecutionException {
+        while (true) {
+            try {
+                return completed(stage, SLOW_START_S);
+            } catch (final TimeoutException slow) {
+                system.log().warn("Still waiting for the start of {}: is this host very busy?", what);
+            }
+        }
+    }
+
+    private static <T> T completed(final CompletionStage<T> stage, final long deadlineS)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        return stage.toCompletableFuture().get(deadlineS, TimeUnit.SECONDS);
+    }
+
+    /** Uses the class loader of the actor system; with another one, the defaults would be parsed twice. */
+    private static Config systemConfig(final ClassLoader loader) {
+        return ConfigFactory.parseResources(loader, "totemic-daemon.conf").withFallback(ConfigFactory.load(loader));
+    }
+}

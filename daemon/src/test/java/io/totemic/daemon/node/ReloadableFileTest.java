@@ -1,0 +1,151 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.Instrumentation;
+import io.totemic.config.ConfigEdition;
+import io.totemic.daemon.LoneNode;
+import io.totemic.management.ManagementSettings;
+import io.totemic.protocol.KeyStatus;
+import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.totem.reload.core.ReloadResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A running node whose files change. It is alone, so it agrees with itself. */
+@Timeout(60)
+class ReloadableFileTest {
+
+    @TempDir
+    private static Path directory;
+
+    private static Path file;
+    private static String text;
+    private static RunningNode node;
+
+    @BeforeAll
+    static void start() throws Exception {
+        text = """
+                totem {
+                    version: 2
+                    cluster_name: alone
+                    token: 1000
+                    keyfile: %s
+                    interface {
+                        mcastport: %d
+                    }
+                }
+                quorum {
+                    provider: corosync_votequorum
+                }
+                system {
+                    state_dir: %s
+                }
+                nodelist {
+                    node {
+                        nodeid: 1
+                        ring0_addr: 127.0.0.1
+                    }
+                }
+                """.formatted(directory.resolve("authkey"), LoneNode.freeUdpPort(), directory);
+        file = directory.resolve("corosync.conf");
+        Files.writeString(file, text);
+        writeKey('a');
+        final ConfigEdition edition = ConfigEdition.read(file);
+        final ReloadableFile reloadable = new ReloadableFile(file, edition);
+        node = RunningNode.start(
+                edition.config(),
+                LoneNode.SELF,
+                ManagementSettings.at("127.0.0.1", 0),
+                Instrumentation.NONE.withFile(reloadable),
+                (system, totemic) -> reloadable.change(totemic));
+        while (get(node.totemic().quorum().status()).verdict().state() != QuorumVerdict.State.QUORATE) {
+            Thread.sleep(20);
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        if (node != null) {
+            node.stop();
+        }
+    }
+
+    private static <T> T get(final CompletionStage<T> asked) throws Exception {
+        return asked.toCompletableFuture().get(20, TimeUnit.SECONDS);
+    }
+
+    private static byte[] secret(final char letter) {
+        return String.valueOf(letter).repeat(128).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static void writeKey(final char letter) throws Exception {
+        final Path key = directory.resolve("authkey.new");
+        Files.write(key, secret(letter));
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
+        Files.move(key, directory.resolve("authkey"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static ReloadResult reload(final String from, final String to) throws Exception {
+        assertThat(text).contains(from);
+        Files.writeString(file, text.replace(from, to));
+        return get(node.totemic().services().reload());
+    }
+
+    private static List<String> refusals(final String from, final String to) throws Exception {
+        return ((ReloadResult.Refused) reload(from, to)).reasons();
+    }
+
+    @Test
+    void shouldChangeTimersWhileItRuns() throws Exception {
+        assertThat(reload("token: 1000", "token: 2000")).isInstanceOf(ReloadResult.Made.class);
+
+        while (get(node.totemic().services().settings()).membership().tokenNs() != 2_000_000_000L) {
+            Thread.sleep(5);
+        }
+    }
+
+    @Test
+    void shouldReplaceTheKeyByThatInTheFile() throws Exception {
+        final int next = new ClusterKey(secret('b')).keyId();
+        writeKey('b');
+        assertThat(reload("", "")).isInstanceOf(ReloadResult.Made.class);
+
+        KeyStatus status = get(node.totemic().keys().status());
+        while (!status.live().equals(List.of(next))) {
+            Thread.sleep(20);
+            status = get(node.totemic().keys().status());
+        }
+        assertThat(status.own().active()).isEqualTo(next);
+    }
+
+    @Test
+    void shouldNameWhatItCannotChange() throws Exception {
+        assertThat(refusals("cluster_name: alone", "cluster_name: other"))
+                .containsExactly("node 1: " + file
+                        + ":3: totem.cluster_name is other, which needs a restart of all nodes: stop"
+                        + " them together, as a rolling restart loses quorum");
+        assertThat(refusals("token: 1000", "token: x"))
+                .singleElement()
+                .asString()
+                .startsWith("node 1: " + file + ":4: totem.token is x, must be a whole number");
+        assertThat(refusals("nodeid: 1", "nodeid: 2"))
+                .anyMatch(reason -> reason.endsWith("nodelist does not have node 1, which is this node: stop it"));
+    }
+}
