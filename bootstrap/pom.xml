@@ -9,7 +9,7 @@
   </parent>
   <artifactId>totemic-bootstrap</artifactId>
   <name>Totemic bootstrap</name>
-  <description>The Pekko extension, NodeGuardian and the Java API.</description>
+  <description>The one dependency of an application: EmbeddedNode, with the node and all its services.</description>
 
   <properties>
     <module.name>io.totemic</module.name>
@@ -17,19 +17,22 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-supervision</artifactId></dependency>
+    <!-- Maven takes the nearest version of a library. These are named here to be near an application: nearer, for
+         example, than the old Agrona of Pekko Cluster. -->
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId></dependency>
-    <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId></dependency>
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-slf4j_2.13</artifactId></dependency>
-    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-testkit-typed_2.13</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -4,5 +4,5 @@
  */
 package io.totemic.broken;
 
-/** Violates the permitted dependencies of bootstrap. */
+/** Violates the permitted dependencies of the root package. */
 public record Bootstrap(io.totemic.broken.management.SeesCore management) {}

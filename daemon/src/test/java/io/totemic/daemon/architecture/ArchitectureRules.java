@@ -5,6 +5,8 @@
 package io.totemic.daemon.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -26,7 +28,10 @@ import java.util.Set;
  */
 final class ArchitectureRules {
 
-    private static final String BOOTSTRAP = "bootstrap";
+    /** The root package itself. */
+    private static final String API = "api";
+
+    private static final List<String> EVERYWHERE = List.of("annotation", "log", "protocol");
 
     /** Module packages from the bottom up, each with the modules that it may use. */
     private static final Map<String, List<String>> ARROWS = arrows();
@@ -34,7 +39,19 @@ final class ArchitectureRules {
     private static final Set<String> STATUSES = Set.of("StateName", "PeerStatus", "LinkFault", "CpgCounters", "Lag");
     private static final List<String> SIMULATED = List.of("protocol", "config", "membership", "totem", "quorum", "cpg");
     private static final List<String> URGENT = List.of(
-            "membership", "totem", "quorum", "cpg", "aeron", "node", "calls", "replicated", "map", "lock", "singleton");
+            "membership",
+            "totem",
+            "quorum",
+            "cpg",
+            "aeron",
+            "node",
+            "settings",
+            "spi",
+            "calls",
+            "replicated",
+            "map",
+            "lock",
+            "singleton");
     private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
     private static final List<String> IMPURE_TYPES = List.of(
             "java.lang.Thread",
@@ -57,34 +74,50 @@ final class ArchitectureRules {
 
     private static Map<String, List<String>> arrows() {
         final Map<String, List<String>> arrows = new LinkedHashMap<>();
-        final List<String> upToTotem = List.of("protocol", "config", "membership");
-        final List<String> upToServices = List.of("protocol", "config", "membership", "totem");
-        final List<String> upToBootstrap = with(upToServices, "quorum", "cpg", "storage", "node");
-        // What stands on a node knows its API, and nothing of the ring below it.
-        final List<String> onTheApi = List.of("protocol", "quorum", BOOTSTRAP);
-        arrows.put("protocol", List.of());
-        arrows.put("config", List.of("protocol"));
-        arrows.put("membership", List.of("protocol", "config"));
-        arrows.put("totem", upToTotem);
-        arrows.put("aeron", upToServices);
-        arrows.put("quorum", upToServices);
-        arrows.put("cpg", upToServices);
-        arrows.put("cmap", List.of("protocol"));
-        arrows.put("cfg", List.of("protocol"));
-        arrows.put("storage", with(upToServices, "quorum"));
-        arrows.put("node", with(upToBootstrap, BOOTSTRAP, "aeron"));
-        arrows.put(BOOTSTRAP, upToBootstrap);
-        arrows.put("replicated", with(onTheApi, "storage"));
-        arrows.put("map", with(onTheApi, "replicated"));
+        final List<String> ring = List.of("config", "membership", "totem");
+        final List<String> protocols = with(ring, "quorum", "cpg");
+        final List<String> belowApi =
+                with(protocols, "budget", "calls", "inspection", "storage", "journal", "settings", "spi");
+        final List<String> upToApi = with(belowApi, API);
+        // A service knows the node by its API and by spi, and knows nothing of the ring below them.
+        final List<String> service = List.of("quorum", "budget", "calls", "inspection", "payload", "spi", API);
+        final List<String> all = with(upToApi, "payload", "node", "replicated", "map", "lock", "singleton");
+        EVERYWHERE.forEach(layer -> arrows.put(layer, List.of()));
+        arrows.put("config", List.of());
+        arrows.put("membership", List.of("config"));
+        arrows.put("totem", List.of("config", "membership"));
+        arrows.put("aeron", ring);
+        arrows.put("quorum", ring);
+        arrows.put("cpg", ring);
+        arrows.put("cmap", List.of());
+        arrows.put("cfg", List.of());
+        arrows.put("budget", List.of());
+        arrows.put("calls", List.of("budget"));
+        arrows.put("inspection", List.of());
+        arrows.put("storage", with(ring, "quorum"));
+        arrows.put("discovery", ring);
+        arrows.put("journal", with(ring, "budget"));
+        arrows.put("settings", with(protocols, "aeron"));
+        arrows.put("spi", belowApi);
+        arrows.put(API, belowApi);
+        arrows.put("payload", List.of(API));
+        arrows.put("node", with(upToApi, "aeron", "discovery", "payload"));
+        arrows.put("trace", upToApi);
+        arrows.put("stream", service);
+        arrows.put("supervision", service);
+        arrows.put("members", with(service, "config"));
+        arrows.put("replicated", with(service, "storage"));
+        arrows.put("map", with(service, "replicated"));
         // An election reads the name of its leader from the nodelist.
-        arrows.put("lock", with(onTheApi, "replicated", "node", "config"));
-        arrows.put("singleton", with(onTheApi, "replicated", "lock"));
-        final List<String> all = with(upToBootstrap, BOOTSTRAP, "replicated", "map", "lock", "singleton");
-        arrows.put("ipc", with(upToBootstrap, BOOTSTRAP, "cmap", "cfg"));
+        arrows.put("lock", with(service, "replicated", "settings", "config"));
+        arrows.put("singleton", with(service, "replicated", "lock"));
+        arrows.put("embedded", all);
+        arrows.put("coordination", with(service, "lock", "replicated", "config"));
+        arrows.put("ipc", with(upToApi, "cmap", "cfg"));
         arrows.put("management", all);
-        arrows.put("trace", with(upToBootstrap, BOOTSTRAP));
-        arrows.put("simulation", with(all, "trace"));
-        arrows.put("daemon", with(all, "aeron", "cmap", "cfg", "ipc", "management", "trace"));
+        arrows.put("spring", with(all, "embedded", "management"));
+        arrows.put("simulation", with(all, "embedded", "trace", "members", "supervision", "stream"));
+        arrows.put("daemon", with(all, "aeron", "cmap", "cfg", "ipc", "management", "supervision", "trace"));
         return arrows;
     }
 
@@ -102,7 +135,9 @@ final class ArchitectureRules {
     ArchRule arrowsOf(final String module) {
         final List<String> forbidden = new ArrayList<>();
         for (final String other : ARROWS.keySet()) {
-            if (!other.equals(module) && !ARROWS.get(module).contains(other)) {
+            if (!other.equals(module)
+                    && !EVERYWHERE.contains(other)
+                    && !ARROWS.get(module).contains(other)) {
                 forbidden.add(packageOf(other));
             }
         }
@@ -117,7 +152,7 @@ final class ArchitectureRules {
     }
 
     private String packageOf(final String module) {
-        return module.equals(BOOTSTRAP) ? root : root + "." + module + "..";
+        return module.equals(API) ? root : root + "." + module + "..";
     }
 
     /**
@@ -249,9 +284,22 @@ final class ArchitectureRules {
                                 && !STATUSES.contains(type.getSimpleName())));
     }
 
-    /** No module package depends on itself indirectly. */
+    /** Each package belongs to a row of the table. */
+    ArchRule everyPackageHasARow() {
+        return classes()
+                .should()
+                .resideInAnyPackage(
+                        ARROWS.keySet().stream().map(this::packageOf).toArray(String[]::new));
+    }
+
+    /** No package depends on itself, however indirectly. */
     ArchRule noCycles() {
-        return slices().matching(root + ".(*)..").should().beFreeOfCycles();
+        return slices().matching("io.(**)")
+                .should()
+                .beFreeOfCycles()
+                // These two types are in the API, and so neither can move.
+                .ignoreDependency(
+                        nameStartingWith(root + ".protocol.KeyStatus"), name(root + ".protocol.message.KeyState"));
     }
 
     /** No class has a meaningless name. */

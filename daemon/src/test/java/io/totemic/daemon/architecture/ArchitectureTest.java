@@ -57,7 +57,7 @@ final class ArchitectureTest {
                 "quorum",
                 "cpg",
                 "cmap",
-                "bootstrap",
+                "api",
                 "ipc",
                 "management",
                 "replicated",
@@ -67,6 +67,12 @@ final class ArchitectureTest {
             })
     void shouldNoticeAnArrowThatPointsUp(final String module) {
         assertBroken(BROKEN_LAW.arrowsOf(module), "");
+    }
+
+    @Test
+    void shouldHaveARowForEachPackage() {
+        LAW.everyPackageHasARow().check(HOUSE);
+        assertBroken(LAW.everyPackageHasARow(), "io.totemic.broken");
     }
 
     @Test
