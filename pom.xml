@@ -33,6 +33,7 @@
 
   <!-- In the order of the arrows: each module may depend only on modules above it (held by ArchitectureTest). -->
   <modules>
+    <module>testing/waits</module>
     <module>protocol</module>
     <module>config</module>
     <module>membership-fsm</module>
@@ -116,6 +117,7 @@
     <jmh.version>1.37</jmh.version>
     <junit.version>5.12.2</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <jazzer.version>0.24.0</jazzer.version>
     <guava.version>33.4.8-jre</guava.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -159,6 +161,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-daemon</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-system-tests</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><version>${project.version}</version></dependency>
 
       <!-- Apache-2.0 -->
       <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>${scala.version}</version></dependency>
@@ -230,6 +233,7 @@
         </exclusions>
       </dependency>
       <!-- test: Apache-2.0 -->
+      <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json-schema-validator.version}</version></dependency>
       <!-- test: Apache-2.0, BSD-3-Clause -->
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>

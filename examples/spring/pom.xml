@@ -35,6 +35,7 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId><version>${shedlock.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.integration</groupId><artifactId>spring-integration-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -46,6 +46,7 @@
     </dependency>
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId><version>${shedlock.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -20,5 +20,6 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -119,9 +120,8 @@ class ReloadedClusterTest {
         awaitMembers(NodeSet.of(NodeId.of(1), NodeId.of(2), third));
 
         for (int node = 1; node <= 3; node++) {
-            while (get(totemic(node).services().settings()).membership().tokenNs() != 2_650_000_000L) {
-                Thread.sleep(20);
-            }
+            final Totemic member = totemic(node);
+            awaitUntil(() -> get(member.services().settings()).membership().tokenNs() == 2_650_000_000L);
         }
 
         assertThat(refusals(cluster(2, 2000)))

@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -66,13 +67,11 @@ class ReloadedLinksTest {
     private void awaitLinks(final Integer... numbers) throws InterruptedException {
         for (final ActorSystem<Void> system : systems) {
             final HostConditions host = Totemic.get(system).services().journal().host();
-            while (!host.links().links().stream()
+            awaitUntil(() -> host.links().links().stream()
                     .filter(LinkStatus::isConnected)
                     .map(LinkStatus::link)
                     .toList()
-                    .equals(List.of(numbers))) {
-                Thread.sleep(20);
-            }
+                    .equals(List.of(numbers)));
         }
     }
 
@@ -89,18 +88,14 @@ class ReloadedLinksTest {
             get(Totemic.get(systems.get(node - 1)).start());
         }
         final Totemic first = Totemic.get(systems.get(0));
-        while (!get(first.view()).verdict().isQuorate()) {
-            Thread.sleep(20);
-        }
+        awaitUntil(() -> get(first.view()).verdict().isQuorate());
         final long rings = get(first.view()).membership().operationalEntered();
 
         assertThat(get(first.reload(cluster(1)))).asString().contains("keeps none of the links");
         assertThat(get(first.reload(cluster(0, 1)))).isInstanceOf(ReloadResult.Made.class);
         awaitLinks(0, 1);
         // Refused while a pause of this JVM leaves the link doubtful.
-        while (!(get(first.reload(cluster(1))) instanceof ReloadResult.Made)) {
-            Thread.sleep(100);
-        }
+        awaitUntil(() -> get(first.reload(cluster(1))) instanceof ReloadResult.Made);
         awaitLinks(1);
         try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress("127.22.7.2", port + 7))) {
             assertThat(get(first.reload(cluster(1, 7)))).isInstanceOf(ReloadResult.Made.class);

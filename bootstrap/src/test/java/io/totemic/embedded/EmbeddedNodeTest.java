@@ -4,6 +4,7 @@
  */
 package io.totemic.embedded;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -104,9 +105,7 @@ final class EmbeddedNodeTest {
                                 .join())
                         .contains("127.0.22.2");
             }
-            while (one.isReady()) {
-                Thread.sleep(10);
-            }
+            awaitUntil(() -> !one.isReady());
             assertThatThrownBy(() -> {
                         while (true) {
                             lock.token();

@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,9 +70,8 @@ final class FencedLockTest {
         final Place ofWriter = lock.writeLock().token();
         final CompletableFuture<Locks.Attempt> reader = request("downgraded", Mode.SHARED);
         final CompletableFuture<Locks.Attempt> writer = request("downgraded", Mode.EXCLUSIVE);
-        while (node.locks().state("downgraded").toCompletableFuture().join().waiting() < 2) {
-            Thread.onSpinWait();
-        }
+        awaitUntil(() ->
+                node.locks().state("downgraded").toCompletableFuture().join().waiting() >= 2);
 
         lock.readLock().lock();
         lock.writeLock().unlock();

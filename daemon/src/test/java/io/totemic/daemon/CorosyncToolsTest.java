@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ipc.tool.ToolClient;
@@ -68,9 +69,8 @@ class CorosyncToolsTest {
         final Process holder = start(List.of("unshare", "-n", "sleep", "600"));
         namespace = holder.pid();
         final Path outside = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));
-        while (Files.readSymbolicLink(Path.of("/proc/" + namespace + "/ns/net")).equals(outside)) {
-            TimeUnit.MILLISECONDS.sleep(10);
-        }
+        awaitUntil(() -> !Files.readSymbolicLink(Path.of("/proc/" + namespace + "/ns/net"))
+                .equals(outside));
         assertThat(run("ip", "link", "set", "lo", "up")).isEqualTo("exit 0\n");
         compareCalls();
         final List<Process> nodes = new ArrayList<>();

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -64,9 +65,7 @@ final class HttpBudgetTest {
             socket.close();
         }
         sockets.clear();
-        while (budget.usage().usedBytes() != 0) {
-            Thread.sleep(10);
-        }
+        awaitUntil(() -> budget.usage().usedBytes() == 0);
     }
 
     @Test
@@ -104,9 +103,8 @@ final class HttpBudgetTest {
                 closed++;
             }
         }
-        while (budget.usage().refusals() < before + Math.max(1, closed)) {
-            Thread.sleep(10);
-        }
+        final long expected = before + Math.max(1, closed);
+        awaitUntil(() -> budget.usage().refusals() >= expected);
 
         assertThat(budget.usage().usedBytes()).isLessThanOrEqualTo(4 * MIB + MIB / 2);
         assertThat(status("/alive")).isEqualTo(200);

@@ -4,6 +4,7 @@
  */
 package io.totemic.calls;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -114,9 +115,7 @@ final class BlockingCallsTest {
         final FutureTask<String> result = new FutureTask<>(call);
         final Thread thread = new Thread(result);
         thread.start();
-        while (thread.getState() != Thread.State.WAITING) {
-            Thread.sleep(1);
-        }
+        awaitUntil(() -> thread.getState() == Thread.State.WAITING);
         return new Waiter(thread, result);
     }
 }

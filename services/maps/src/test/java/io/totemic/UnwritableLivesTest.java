@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import static io.totemic.waits.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
@@ -13,8 +14,8 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,23 +30,17 @@ final class UnwritableLivesTest {
             final Replicas replicas = node.totemic().replicas();
             LoneNode.get(ReplicatedMap.open(node.totemic(), "orders", MapSettings.of(String.class, String.class))
                     .put("key", "value"));
-            await(() -> !replicas.resources().registry().sickNodes().isEmpty());
+            within(Duration.ofNanos(LIMIT_NS))
+                    .until(() -> !replicas.resources().registry().sickNodes().isEmpty());
             assertThat(replicas.resources().registry().sickNodes())
                     .containsExactly(new SickNode(NodeId.of(1), Symptom.REPLICA_NOT_STORED));
 
             Files.delete(obstacle);
             Files.deleteIfExists(obstacle.getParent());
 
-            await(() -> replicas.resources().registry().sickNodes().isEmpty());
+            within(Duration.ofNanos(LIMIT_NS))
+                    .until(() -> replicas.resources().registry().sickNodes().isEmpty());
             assertThat(directory.resolve("lives_1")).content().contains("orders");
-        }
-    }
-
-    private static void await(final BooleanSupplier condition) throws InterruptedException {
-        final long beganNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - beganNs).as("time waited").isLessThan(LIMIT_NS);
-            Thread.sleep(20);
         }
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.keys;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Keys;
@@ -147,9 +148,7 @@ class RekeyCommandTest {
                 keys,
                 config.protection().key())) {
             assertThat(watcher).isNotNull();
-            while (keys.asked().isEmpty()) {
-                Thread.sleep(20);
-            }
+            awaitUntil(() -> !keys.asked().isEmpty());
         }
         assertThat(keys.asked()).startsWith("load " + ClusterKey.idText(new ClusterKey(new byte[128]).keyId()));
     }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.node;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Instrumentation;
@@ -75,9 +76,7 @@ class ReloadableFileTest {
                 ManagementSettings.at("127.0.0.1", 0),
                 Instrumentation.NONE.withFile(reloadable),
                 (system, totemic) -> reloadable.change(totemic));
-        while (get(node.totemic().quorum().status()).verdict().state() != QuorumVerdict.State.QUORATE) {
-            Thread.sleep(20);
-        }
+        awaitUntil(() -> get(node.totemic().quorum().status()).verdict().state() == QuorumVerdict.State.QUORATE);
     }
 
     @AfterAll
@@ -116,9 +115,7 @@ class ReloadableFileTest {
     void shouldChangeTimersWhileItRuns() throws Exception {
         assertThat(reload("token: 1000", "token: 2000")).isInstanceOf(ReloadResult.Made.class);
 
-        while (get(node.totemic().services().settings()).membership().tokenNs() != 2_000_000_000L) {
-            Thread.sleep(5);
-        }
+        awaitUntil(() -> get(node.totemic().services().settings()).membership().tokenNs() == 2_000_000_000L);
     }
 
     @Test
@@ -127,11 +124,8 @@ class ReloadableFileTest {
         writeKey('b');
         assertThat(reload("", "")).isInstanceOf(ReloadResult.Made.class);
 
-        KeyStatus status = get(node.totemic().keys().status());
-        while (!status.live().equals(List.of(next))) {
-            Thread.sleep(20);
-            status = get(node.totemic().keys().status());
-        }
+        awaitUntil(() -> get(node.totemic().keys().status()).live().equals(List.of(next)));
+        final KeyStatus status = get(node.totemic().keys().status());
         assertThat(status.own().active()).isEqualTo(next);
     }
 

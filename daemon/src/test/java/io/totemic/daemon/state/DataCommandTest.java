@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.state;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.lock.LockTable;
@@ -82,9 +83,7 @@ final class DataCommandTest {
     }
 
     private void awaitOutput(final String command, final String text) throws InterruptedException {
-        while (!run(0, command + node).contains(text)) {
-            Thread.sleep(50);
-        }
+        awaitUntil(() -> run(0, command + node).contains(text));
     }
 
     @Test
@@ -147,9 +146,7 @@ final class DataCommandTest {
                 confirmed.incrementAndGet();
             }
         });
-        while (confirmed.get() < 100) {
-            Thread.sleep(10);
-        }
+        awaitUntil(() -> confirmed.get() >= 100);
         final int before = confirmed.get();
         final Path file = directory.resolve("backup");
         assertThat(run(0, "backup " + file + withToken)).contains("not durable: totemic.map/cache");

@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -121,9 +122,7 @@ final class ClientBudgetsTest {
     @AfterEach
     void shouldGetEverythingBack() throws InterruptedException {
         clients.forEach(LocalClient::close);
-        while (budget.usage().usedBytes() != 0) {
-            Thread.sleep(10);
-        }
+        awaitUntil(() -> budget.usage().usedBytes() == 0);
     }
 
     @Test

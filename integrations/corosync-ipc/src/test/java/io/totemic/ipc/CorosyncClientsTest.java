@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -450,10 +451,9 @@ class CorosyncClientsTest {
         client.call(join(name));
         client.event();
         for (int i = 0; i < messages; i++) {
-            while (group.multicast(new byte[100_000]).toCompletableFuture().get(30, TimeUnit.SECONDS)
-                    instanceof SendResult.TryAgain) {
-                TimeUnit.MILLISECONDS.sleep(10);
-            }
+            awaitUntil(() ->
+                    !(group.multicast(new byte[100_000]).toCompletableFuture().get(30, TimeUnit.SECONDS)
+                            instanceof SendResult.TryAgain));
         }
         group.leave();
     }

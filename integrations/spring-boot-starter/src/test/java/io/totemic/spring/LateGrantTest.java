@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -47,9 +48,7 @@ final class LateGrantTest {
             assertThat(lock(provider, "late", AT_LEAST)).isEmpty();
 
             // A claim that was kept would last for an hour.
-            while (lock(provider, "late", Duration.ZERO).isEmpty()) {
-                Thread.sleep(20);
-            }
+            awaitUntil(() -> lock(provider, "late", Duration.ZERO).isPresent());
         }
     }
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -64,17 +65,16 @@ final class TotemicAutoConfigurationTest {
             assertThat(health.health().getStatus().getCode()).isEqualTo("UP");
             final SimpleMeterRegistry meters = new SimpleMeterRegistry();
             context.getBean(MeterBinder.class).bindTo(meters);
-            while (meters.find("totemic.ring.state").tag("state", "operational").gauge() == null) {
-                Thread.sleep(10);
-            }
+            awaitUntil(() -> meters.find("totemic.ring.state")
+                            .tag("state", "operational")
+                            .gauge()
+                    != null);
             assertThat(meters.get("totemic.ring.state")
                             .tag("state", "operational")
                             .gauge()
                             .value())
                     .isEqualTo(1);
-            while (meters.find("totemic.state.budget.limit.bytes").gauge() == null) {
-                Thread.sleep(10);
-            }
+            awaitUntil(() -> meters.find("totemic.state.budget.limit.bytes").gauge() != null);
             assertThat(meters.get("totemic.node.info").gauge().getId().getTag("cluster"))
                     .isNotBlank();
         }

@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,9 +46,7 @@ final class TotemicLockProviderTest {
     }
 
     private void awaitFree(final String name) throws InterruptedException {
-        while (lock(2, name).isEmpty()) {
-            Thread.sleep(20);
-        }
+        awaitUntil(() -> lock(2, name).isPresent());
     }
 
     private void openProviders() {
@@ -62,7 +61,7 @@ final class TotemicLockProviderTest {
         openProviders();
         final SimpleLock running = lock(3, "running").orElseThrow();
         cluster.isolate(3);
-        while (cluster.node(3)
+        awaitUntil(() -> cluster.node(3)
                         .totemic()
                         .quorum()
                         .status()
@@ -70,9 +69,7 @@ final class TotemicLockProviderTest {
                         .get()
                         .verdict()
                         .state()
-                != QuorumVerdict.State.NOT_QUORATE) {
-            Thread.sleep(20);
-        }
+                == QuorumVerdict.State.NOT_QUORATE);
         final long beganNs = System.nanoTime();
         assertThat(lock(3, "job", HOUR, HOUR)).isEmpty();
         running.unlock();
@@ -98,9 +95,7 @@ final class TotemicLockProviderTest {
         cluster.isolate(1);
         assertThat(lock(1, "sent", HOUR, Duration.ofMillis(300))).isEmpty();
         cluster.heal();
-        while (lock(1, "back").isEmpty()) {
-            Thread.sleep(20);
-        }
+        awaitUntil(() -> lock(1, "back").isPresent());
         awaitFree("sent");
     }
 

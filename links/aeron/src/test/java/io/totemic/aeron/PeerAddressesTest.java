@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -19,7 +20,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,12 +71,6 @@ final class PeerAddressesTest {
         return addresses;
     }
 
-    private static void await(final BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(20);
-        }
-    }
-
     private static String of(final PeerAddresses addresses, final int node) {
         return addresses.of(node) == null
                 ? null
@@ -97,7 +91,7 @@ final class PeerAddressesTest {
             assertThat(received()).contains("Cannot resolve db2, the address of node 2");
 
             names.put("db2", List.of("10.0.0.2"));
-            await(() -> addresses.of(1) != null);
+            awaitUntil(() -> addresses.of(1) != null);
 
             assertThat(of(addresses, 1)).isEqualTo("10.0.0.2");
             assertThat(addresses.of(1).getPort()).isEqualTo(PORT);
@@ -114,7 +108,7 @@ final class PeerAddressesTest {
             names.put("db2", List.of("10.0.0.12"));
             names.put("db3", List.of("10.0.0.13"));
 
-            await(() -> received()
+            awaitUntil(() -> received()
                     .contains("Node 3 is not heard; its name db3 now resolves to 10.0.0.13 instead of 10.0.0.3"));
 
             assertThat(of(addresses, 2)).isEqualTo("10.0.0.13");

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.junit;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -78,9 +79,7 @@ final class ClusterLockTest {
         suspended.lock();
 
         cluster.partition();
-        while (suspended.isHeldByCurrentThread()) {
-            Thread.sleep(10);
-        }
+        awaitUntil(() -> !suspended.isHeldByCurrentThread());
         cluster.heal();
 
         final FencedLock other = cluster.node(2).lock("a");

@@ -4,6 +4,7 @@
  */
 package io.totemic.examples.spring;
 
+import static io.totemic.waits.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Totemic;
@@ -20,8 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,10 +128,6 @@ final class ShopApplicationTest {
     }
 
     private static void await(final String what, final BooleanSupplier condition) {
-        final long untilNs = System.nanoTime() + A_WHILE.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(untilNs);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-        }
+        within(A_WHILE).alias(what).until(condition::getAsBoolean);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.histories;
 
+import static io.totemic.waits.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -75,14 +76,6 @@ final class BlockingStateMachineTest {
         return answer.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    private static void await(final String what, final BooleanSupplier condition) throws InterruptedException {
-        final long beganNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - beganNs).as("time until " + what).isLessThan(LIMIT.toNanos());
-            Thread.sleep(20);
-        }
-    }
-
     private boolean allName(final SickNode... sick) {
         return cluster.nodes().stream()
                 .allMatch(
@@ -107,5 +100,9 @@ final class BlockingStateMachineTest {
 
         await("node 3 serves", () -> add(replicas.get(2), 0) instanceof Done<Long> done && done.result() == 101);
         await("nobody is named", this::allName);
+    }
+
+    private static void await(final String what, final BooleanSupplier condition) {
+        within(LIMIT).alias(what).until(condition::getAsBoolean);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests.page;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -70,10 +71,8 @@ final class RoutesTest {
 
         // A node that is stopped first lets the others search for a while, with answers that nobody sees otherwise.
         ring.process(3).signal("STOP");
-        while (ring.get(1, "/cluster/ring").get("state").asText().equals("OPERATIONAL")
-                && ring.get(1, "/cluster/ring").get("members").size() == 3) {
-            Thread.sleep(50);
-        }
+        awaitUntil(() -> !(ring.get(1, "/cluster/ring").get("state").asText().equals("OPERATIONAL")
+                && ring.get(1, "/cluster/ring").get("members").size() == 3));
         assertAnswersOrIsUnavailable(1);
         ring.kill(3);
         assertAnswersOrIsUnavailable(2);
