@@ -56,6 +56,7 @@
     <module>integrations/spring-boot-starter</module>
     <module>testing/simulation-tools</module>
     <module>daemon</module>
+    <module>testing/architecture</module>
     <module>testing/simulation-commands</module>
     <module>packaging</module>
     <module>testing/system-tests</module>

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.daemon.architecture;
+package io.totemic.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class PublicApiTest {
 
     private static final Path FILE =
-            Path.of("").toAbsolutePath().getParent().resolve("docs").resolve("api.txt");
+            Path.of("../..").toAbsolutePath().normalize().resolve("docs").resolve("api.txt");
 
     private static final PublicApi API = PublicApi.read();
 
@@ -38,10 +38,11 @@ final class PublicApiTest {
                 .isEqualTo(Files.readString(FILE));
     }
 
-    /** That list is never written again. */
+    /** These lists of releases are never written again. */
     @Test
     void shouldKeepAllThatWasPromised() throws IOException {
         assertKeeps(Path.of("src/test/resources/api-d4f8d159.txt"));
+        assertKeeps(Path.of("src/test/resources/api-7ff25a75.txt"));
     }
 
     private static void assertKeeps(final Path list) throws IOException {

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.daemon.architecture;
+package io.totemic.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class LineLengthTest {
 
     private static final int LIMIT_CHARACTERS = 120;
-    private static final Path HOME = Path.of("").toAbsolutePath().getParent();
+    private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern FILES = Pattern.compile(".*\\.(java|scala|c|md|sh|conf|tla)|totemic");
     private static final Set<String> NOT_OURS = Set.of("target", ".git", ".idea");
 

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.daemon.architecture;
+package io.totemic.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -44,6 +44,7 @@ final class PublicApi {
             "io.totemic",
             "io.totemic.annotation",
             "io.totemic.config",
+            "io.totemic.coordination",
             "io.totemic.embedded",
             "io.totemic.lock",
             "io.totemic.management",
@@ -54,6 +55,7 @@ final class PublicApi {
             "io.totemic.simulation.junit",
             "io.totemic.simulation.kit",
             "io.totemic.singleton",
+            "io.totemic.spring",
             "io.totemic.stream",
             "io.totemic.supervision",
             "io.totemic.trace");

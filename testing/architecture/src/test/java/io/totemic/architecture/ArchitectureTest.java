@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.daemon.architecture;
+package io.totemic.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -149,7 +149,7 @@ final class ArchitectureTest {
 
     @Test
     void shouldDescribeEveryPackage() throws IOException {
-        final Path project = Path.of("").toAbsolutePath().getParent();
+        final Path project = Path.of("../..").toAbsolutePath().normalize();
         try (Stream<Path> modules = Files.walk(project, 2)) {
             for (final Path module : modules.sorted(Comparator.naturalOrder()).toList()) {
                 final Path sources = module.resolve("src/main/java");
