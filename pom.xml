@@ -378,8 +378,8 @@
               <skipAttach>true</skipAttach>
               <!-- of all modules, whether they are published or not -->
               <skipNotDeployed>false</skipNotDeployed>
-              <!-- but without these two, so that no scanner takes Spring for a part of Totemic -->
-              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot-starter</excludeArtifactId>
+              <!-- but without these, so that no scanner takes Spring or Awaitility for a part of Totemic -->
+              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot-starter,totemic-waits</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

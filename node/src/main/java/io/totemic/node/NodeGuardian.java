@@ -86,7 +86,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     public record GetSettings(CompletableFuture<NodeSettings> settings) implements Command {}
 
     /**
-     * Change this node to {@code next}; see {@link TotemicNode#reconfigure}. {@code changed} is
+     * Change this node to {@code next}; see {@link io.totemic.spi.NodeServices#reconfigure}. {@code changed} is
      * completed when the protocol actors have been told; exceptionally if the node is not in the nodelist.
      */
     public record Reconfigure(ClusterConfig next, CompletableFuture<Done> changed) implements Command {}
@@ -133,7 +133,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
      * What callers use to reach the node.
      *
      * @param takeoverDelay see {@link TotemicNode#takeoverDelay()}; called by any thread
-     * @param replicaLimit see {@link io.totemic.Replicas#timeLimit()}; called by any thread
+     * @param replicaLimit see {@link io.totemic.spi.NodeServices#replicaDeadline()}; called by any thread
      * @param ended see {@link TotemicNode#hasEnded(NodeId)}
      * @param lease see {@link Quorum#lease()}
      * @param keys empty if frames are not encrypted

@@ -5,7 +5,6 @@
 package io.totemic.node;
 
 import io.totemic.Quorum;
-import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -91,7 +90,7 @@ final class QuorumFacade implements Quorum {
                 });
     }
 
-    /** See {@link TotemicNode#refusalOf}. */
+    /** See {@link io.totemic.spi.NodeServices#refusalOf}. */
     CompletionStage<String> refusalOf(final ClusterConfig next) {
         return protocolActors
                 .thenCompose(started -> this.<VoteQuorum.ReloadAnswer>ask(

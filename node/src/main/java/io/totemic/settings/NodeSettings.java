@@ -355,7 +355,7 @@ public record NodeSettings(
         return Math.min(membership.tokenNs() / 5, silenceNs > 0 ? silenceNs / 2 : Long.MAX_VALUE);
     }
 
-    /** See {@link io.totemic.Replicas#timeLimit()}. */
+    /** See {@link io.totemic.spi.NodeServices#replicaDeadline()}. */
     public Duration replicaLimit() {
         return Duration.ofNanos(silenceNs > 0 ? silenceNs : membership.consensusNs());
     }

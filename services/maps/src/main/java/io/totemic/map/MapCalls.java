@@ -112,9 +112,10 @@ final class MapCalls<K, V> {
         final PendingCalls.Fallback<Done> failing = Refusals.fallback(Reason.UNKNOWN);
         return pending.call(
                 0,
-                (cause, explanation) -> pending.hasEndedAs(ServiceEnd.Kind.DESTROYED)
-                        ? Done.getInstance()
-                        : failing.of(cause, explanation),
+                (cause, explanation) ->
+                        cause != PendingCalls.Cause.FULL && pending.hasEndedAs(ServiceEnd.Kind.DESTROYED)
+                                ? Done.getInstance()
+                                : failing.of(cause, explanation),
                 call -> actor.tell(new MapSignal.Destroy<>(call)));
     }
 

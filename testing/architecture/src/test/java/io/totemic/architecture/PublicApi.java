@@ -5,6 +5,7 @@
 package io.totemic.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.totemic.annotation.InternalApi;
@@ -72,7 +73,7 @@ final class PublicApi {
         for (final JavaClass type : new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .importPackages("io.totemic")) {
-            if (PACKAGES.contains(type.getPackageName())) {
+            if (PACKAGES.contains(type.getPackageName()) && type.getModifiers().contains(JavaModifier.PUBLIC)) {
                 final Class<?> loaded = type.reflect();
                 if (isPublic(loaded) && !isInternal(loaded)) {
                     open.add(loaded);

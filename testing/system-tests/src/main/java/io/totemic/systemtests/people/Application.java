@@ -8,7 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
-import io.totemic.daemon.logging.NodeLogging;
+import io.totemic.config.LoggingConfig;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
@@ -17,6 +17,7 @@ import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.CorosyncConf;
 import io.totemic.systemtests.outages.LockHolder;
 import java.io.File;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -53,10 +54,13 @@ public final class Application {
 
     /** The argument is the path of a file with HOCON. */
     public static void main(final String[] arguments) throws Exception {
-        NodeLogging.configure(
-                ClusterConfig.fromText(new CorosyncConf(1, node -> "127.0.0.1").toString())
-                        .logging(),
-                System.err);
+        logging()
+                .getMethod("configure", LoggingConfig.class, OutputStream.class)
+                .invoke(
+                        null,
+                        ClusterConfig.fromText(new CorosyncConf(1, node -> "127.0.0.1").toString())
+                                .logging(),
+                        System.err);
         try {
             final Application application = new Application(new File(arguments[0]));
             final LockHolder holder = new LockHolder(application.locks);
@@ -146,5 +150,14 @@ public final class Application {
 
     private static <T> T await(final CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
+    }
+
+    /** The jars of releases have this class in another package. */
+    private static Class<?> logging() throws ClassNotFoundException {
+        try {
+            return Class.forName("io.totemic.daemon.logging.NodeLogging");
+        } catch (final ClassNotFoundException ofRelease) {
+            return Class.forName("io.totemic.daemon.NodeLogging");
+        }
     }
 }
