@@ -30,7 +30,10 @@ public record ParsedConfig(List<ConfigProblem> problems, List<ConfigNotice> noti
     /** Problems and notices as one-line messages, in the order of the lines that they concern. */
     public List<String> report() {
         final TreeMap<Integer, List<String>> byLine = new TreeMap<>();
-        problems.forEach(problem -> add(byLine, problem.line(), problem.toString()));
+        problems.forEach(problem -> {
+            add(byLine, problem.line(), problem.toString());
+            problem.correction().forEach(line -> add(byLine, problem.line(), line));
+        });
         notices.forEach(notice -> add(byLine, notice.line(), notice.toString()));
         return byLine.values().stream().flatMap(List::stream).toList();
     }

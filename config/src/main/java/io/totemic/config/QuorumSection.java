@@ -181,7 +181,7 @@ final class QuorumSection {
                         "quorum." + mode,
                         "can let two parts be quorate at the same time after some failures, and no fencing is"
                                 + " configured: fence lost nodes by other means, then set"
-                                + " totemic { fencing: external }");
+                                + " fencing: external in section totemic");
             }
         }
     }

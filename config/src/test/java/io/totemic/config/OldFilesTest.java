@@ -102,4 +102,13 @@ final class OldFilesTest {
                 .as("lines that a script has appended")
                 .isEqualTo(9000);
     }
+
+    /** The start and {@code --check} print this report. */
+    @Test
+    void shouldReportTheNodelistThatReplacesTheMembers() {
+        final ParsedConfig parsed = CorosyncConfParser.parse(
+                "old.conf", "totem {\nversion: 2\ninterface {\nmember {\nmemberaddr: 127.0.0.1\n}\n}\n}\n");
+        assertThat(String.join("\n", parsed.report()))
+                .containsSubsequence("Replace them by these lines", "nodelist {", "ring0_addr: 127.0.0.1");
+    }
 }

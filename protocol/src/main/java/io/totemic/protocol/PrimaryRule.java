@@ -25,7 +25,7 @@ public record PrimaryRule(SortedMap<NodeId, Integer> votes, TieBreaker tieBreake
     /** Why a quorate ring grants nothing, and the remedy. */
     public static final String NOT_PRIMARY = "the ring is quorate without a majority of the nodelist's votes, so"
             + " another part may be quorate too: bring nodes back,"
-            + " or fence lost nodes and set totemic { fencing: external }";
+            + " or fence lost nodes and set fencing: external in section totemic";
 
     /** What the verdict of votequorum is worth. */
     public enum Trust {

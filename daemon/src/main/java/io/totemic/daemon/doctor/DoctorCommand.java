@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "doctor",
         mixinStandardHelpOptions = true,
-        description = "Check this host before it switches from Corosync; changes nothing.",
+        description = "Check this host before it switches from Corosync or gets a new file; changes nothing.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {"0:no obstacle was found", "1:there are obstacles"})
 public final class DoctorCommand implements Callable<Integer> {

@@ -14,6 +14,7 @@ import io.totemic.config.LinkConfig;
 import io.totemic.config.LogTargets;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
+import io.totemic.config.ResourcesConfig;
 import io.totemic.config.SubsystemLogging;
 import io.totemic.config.WrittenKeys;
 import io.totemic.daemon.host.LocalNode;
@@ -24,6 +25,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.Shown;
 import io.totemic.storage.StateDirectory;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -77,6 +79,17 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                 }));
         parsed.config()
                 .ifPresent(config -> examine(config, nodeId, FamilyExamination.of(diagnosis, WrittenKeys.of(text))));
+        parsed.config().flatMap(config -> ResourcesConfig.of(text).device()).ifPresent(this::examineWatchdog);
+    }
+
+    /** Opening the device would arm it. */
+    private void examineWatchdog(final String device) {
+        if (!new File(device).exists()) {
+            diagnosis.warning(
+                    "watchdog",
+                    device + " does not exist, so nothing resets this host if its daemon hangs",
+                    "load the driver of the watchdog, or correct resources.watchdog_device");
+        }
     }
 
     private void examine(final ClusterConfig config, final Long nodeId, final FamilyExamination families) {

@@ -86,7 +86,7 @@ public final class StateInspection {
             problems.add(obstacle.get());
         } else if (!settings.roster().equals(stored.agreed())) {
             notes.add("The configuration file has " + settings.roster() + ", and the stored roster has "
-                    + stored.agreed() + ". The file counts at the latest when all its nodes run with it");
+                    + stored.agreed() + ". No command is needed: start all nodes of the file");
         }
     }
 

@@ -88,6 +88,19 @@ final class DoctorCommandTest {
     }
 
     @Test
+    void shouldWarnOfAWatchdogDeviceThatDoesNotExist() throws IOException {
+        final Path file = config("secauth: off", LoneNode.freeUdpPort());
+        Files.writeString(
+                file, Files.readString(file) + "resources {\nwatchdog_device: " + write("device", "") + "\n}\n");
+        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+        assertThat(said.toString()).doesNotContain("watchdog");
+
+        Files.delete(root.resolve("device"));
+        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+        assertThat(said.toString()).containsPattern("WARNING +watchdog .*device does not exist");
+    }
+
+    @Test
     void shouldNameTheLineOfAMistake() throws IOException {
         new NodeExamination(diagnosis, config("token: soon", 5405), new HostProcesses(root)).examine(null);
 

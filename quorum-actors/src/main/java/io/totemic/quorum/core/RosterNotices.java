@@ -25,7 +25,8 @@ final class RosterNotices {
     /** For a quorate ring. {@code fitting} are the members whose files have the agreed roster. */
     static String otherFile(final Roster file, final Roster agreed, final NodeSet fitting) {
         if (fitting.isEmpty()) {
-            return difference(file, agreed) + ", which no member's file has. This counts until all members have the"
+            return difference(file, agreed)
+                    + ", which no member's file has. The agreed roster applies until all members have the"
                     + " same file: give them the current one, and run corosync-cfgtool -R";
         }
         return difference(file, agreed)
@@ -35,12 +36,12 @@ final class RosterNotices {
     }
 
     static String fileAwaitsItsNodes(final Roster file, final Roster agreed, final QuorumExplanation now) {
-        return difference(file, agreed) + ". This counts until all nodes of the file have started with it. "
-                + force(now);
+        return difference(file, agreed)
+                + ". The agreed roster applies until all nodes of the file have started with it. " + force(now);
     }
 
     static String otherFileWithoutQuorum(final Roster file, final Roster agreed, final QuorumExplanation now) {
-        return difference(file, agreed) + ". This counts until a quorate ring changes it. " + force(now)
+        return difference(file, agreed) + ". The agreed roster applies until a quorate ring changes it. " + force(now)
                 + ". If this node is to begin a new cluster, stop it and run totemic state set-aside,"
                 + " or totemic state adopt to keep its durable state";
     }
