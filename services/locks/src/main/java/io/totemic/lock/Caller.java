@@ -55,6 +55,7 @@ final class Caller {
     private final String key;
     private final PendingCalls calls;
     private final PendingCalls.Call<Locks.Attempt> call;
+    private final AtomicBoolean hasTableEnded;
     private final AtomicBoolean isReleased = new AtomicBoolean();
     private final AtomicInteger grants = new AtomicInteger();
     private volatile Runnable onChange = () -> {};
@@ -73,7 +74,9 @@ final class Caller {
             final ActorRef<Command> table,
             final String key,
             final PendingCalls calls,
-            final PendingCalls.Call<Locks.Attempt> call) {
+            final PendingCalls.Call<Locks.Attempt> call,
+            final AtomicBoolean hasTableEnded) {
+        this.hasTableEnded = hasTableEnded;
         this.table = table;
         this.key = key;
         this.calls = calls;
@@ -139,6 +142,10 @@ final class Caller {
 
     void onAccepted(final long requestNumber) {
         number = requestNumber;
+    }
+
+    void onTableEnded() {
+        hasTableEnded.set(true);
     }
 
     void onQueued() {

@@ -15,31 +15,22 @@ import io.totemic.lock.DistributedLock.Release;
 import io.totemic.lock.DistributedLock.Released;
 import io.totemic.lock.DistributedLock.State;
 import io.totemic.lock.DistributedLock.Suspended;
-import io.totemic.lock.LockSignal.Answered;
 import io.totemic.lock.LockSignal.ClientEnded;
 import io.totemic.lock.LockSignal.Compare;
+import io.totemic.lock.LockSignal.ForReplica;
 import io.totemic.lock.LockSignal.Leaving;
 import io.totemic.lock.LockSignal.Receipt;
 import io.totemic.lock.LockSignal.StopAfter;
-import io.totemic.lock.LockSignal.Viewed;
-import io.totemic.lock.LockSignal.Watched;
 import io.totemic.lock.core.LockEffect;
 import io.totemic.lock.core.LockRequests;
 import io.totemic.lock.core.LockState;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
-import io.totemic.quorum.VoteQuorum;
-import io.totemic.replicated.Absences;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.ReplicatedStateMachine;
-import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
-import io.totemic.replicated.core.NewLife;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,30 +52,21 @@ import org.slf4j.Logger;
 /** The lock of one node: a replica of its state, {@link LockRequests}, and a {@link RingWatch}. */
 final class LockActor extends AbstractBehavior<Command> implements LockEffect.Handler {
 
-    /**
-     * Maximum time for which a node that leaves waits until another node knows the queue. If none does, a lock loses
-     * nothing.
-     */
-    private static final Duration HAND_OVER = Duration.ofSeconds(2);
-
     private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
 
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     private final String name;
     private final TimerScheduler<Command> timers;
-    private final ActorRef<ReplicatedStateMachine.Command<LockState, LockMachine.Change, Boolean>> replica;
+    private final LockReplica<LockState, LockMachine.Change, Boolean> replica;
     private final LockRequests requests = new LockRequests();
     private final Effects<LockEffect> effects = new Effects<>();
     private final TreeMap<Long, ActorRef<Event>> owners = new TreeMap<>();
     private final Map<ActorRef<?>, Long> numbers = new HashMap<>();
     private final List<ActorRef<State>> subscribers = new ArrayList<>();
     private State known = new State(Role.SUSPENDED, null, 0);
-    private final RingWatch<Command> watch;
+    private final RingWatch<?> watch;
     private final Holders holders;
-    private final Absences absences;
-    private Observation<LockState> observed;
-    private View<LockState> view;
     private boolean hasEnded;
 
     static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
@@ -101,27 +83,12 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         super(context);
         this.name = name;
         this.timers = timers;
-        watch = new RingWatch<>(node, delay, timers, Watched::new);
-        final ActorRef<Command> self = context.getSelf();
-        absences = new Absences(() -> self.tell(new LockSignal.StoodAside()));
-        replica = context.spawn(
-                ReplicatedStateMachine.create(
-                        node,
-                        DistributedLock.GROUP_PREFIX + name,
-                        new LockMachine(),
-                        ReplicationSettings.of(LockMachine.CHANGES, LockMachine.STATES)
-                                .withNewLife(NewLife.WHEN_QUORATE)
-                                .withHandOver(HAND_OVER),
-                        absences),
-                "replica");
-        // A lock stops when its replica stops, and so do owners that watch the lock.
-        context.watch(replica);
+
+        final var codecs = ReplicationSettings.of(LockMachine.CHANGES, LockMachine.STATES);
+        final var type = LockReplica.typeOf(DistributedLock.GROUP_PREFIX + name, new LockMachine(), codecs);
+        replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onNews);
+        watch = replica.watch;
         holders = new Holders(context, node, new Leaving(), Receipt::new);
-        replica.tell(ReplicatedStateMachine.observe(observation -> self.tell(new Viewed(observation))));
-        node.quorum()
-                .subscribe(context.messageAdapter(
-                        VoteQuorum.VerdictChanged.class,
-                        verdict -> new Watched(new RingWatch.VerdictReceived(verdict))));
     }
 
     @Override
@@ -129,11 +96,6 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         return newReceiveBuilder()
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
-                .onMessage(Viewed.class, m -> onObserved(m.observation()))
-                .onMessage(LockSignal.StoodAside.class, m -> {
-                    watch.onOwnReplicaAside();
-                    return observed == null ? this : onObserved(observed);
-                })
                 .onMessage(Leaving.class, m -> {
                     requests.onLeaving(effects);
                     applied();
@@ -150,9 +112,9 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 })
                 .onSignal(PostStop.class, signal -> end())
                 .onSignal(PreRestart.class, signal -> end())
-                .onMessage(Watched.class, m -> {
-                    watch.on(m.signal());
-                    return onNews();
+                .onMessage(ForReplica.class, m -> {
+                    replica.on(m.signal());
+                    return applied();
                 })
                 .onMessage(DistributedLock.Subscribe.class, m -> {
                     subscribers.add(m.subscriber());
@@ -168,22 +130,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                     requests.compare(effects);
                     return applied();
                 })
-                .onMessage(Answered.class, m -> {
-                    requests.onAnswered(m.requestNumber(), m.isDone(), effects);
-                    return applied();
-                })
                 .build();
-    }
-
-    private Behavior<Command> onObserved(final Observation<LockState> observation) {
-        observed = observation;
-        view = absences.viewOf(observation);
-        if (absences.takeOther(observation)) {
-            watch.onReplicaAside();
-        }
-        watch.onView(view);
-        onNews();
-        return observation.ended().isEmpty() ? this : end();
     }
 
     private Behavior<Command> end() {
@@ -221,14 +168,18 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         final Long number = numbers.get(owner);
         if (number != null) {
             requests.onRelease(number, effects);
+            applied();
+            // A node that leaves may be waiting for this holder, and the release must go before its departure.
+            replica.client.send();
             holders.onOver(number);
         }
         return applied();
     }
 
-    private Behavior<Command> onNews() {
+    private void onNews() {
         switch (watch.standing()) {
             case IN_FORCE -> {
+                final View<LockState> view = replica.view();
                 requests.onState(view.state(), view.place(), view.self(), effects);
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
@@ -238,17 +189,18 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             case SUSPENDED -> requests.onSuspended(effects);
         }
         publish();
-        return applied();
+        applied();
+        replica.observed().flatMap(Observation::ended).ifPresent(reason -> end());
     }
 
     private void publish() {
+        final View<LockState> view = replica.view();
         if (view == null) {
             return;
         }
-        final boolean isOutdated = view.isServing() && !watch.isSameRing();
 
         final State now = new State(
-                isOutdated ? Role.SUSPENDED : view.role(),
+                replica.role(),
                 view.state().holder().map(owner -> owner.replica().node()).orElse(null),
                 view.state().waiting());
         if (!now.equals(known)) {
@@ -259,12 +211,10 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
 
     @Override
     public void ask(final LockEffect.Ask effect) {
-        final ActorRef<Command> self = getContext().getSelf();
-        final ActorRef<Answer<Boolean>> client = getContext().spawnAnonymous(Behaviors.receiveMessage(answer -> {
-            self.tell(new Answered(effect.requestNumber(), answer instanceof Done<Boolean>));
-            return Behaviors.stopped();
-        }));
-        replica.tell(new Execute<>(new LockMachine.Change(effect.request(), effect.requestNumber()), client));
+        final long number = effect.requestNumber();
+        replica.ask(
+                new LockMachine.Change(effect.request(), number),
+                result -> requests.onAnswered(number, result != null, effects));
     }
 
     @Override

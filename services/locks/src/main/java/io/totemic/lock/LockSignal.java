@@ -5,7 +5,6 @@
 package io.totemic.lock;
 
 import io.totemic.lock.core.LockState;
-import io.totemic.replicated.Observation;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -15,19 +14,13 @@ sealed interface LockSignal extends DistributedLock.Command {
 
     record ClientEnded(ActorRef<?> client) implements LockSignal {}
 
-    record StoodAside() implements LockSignal {}
-
-    record Viewed(Observation<LockState> observation) implements LockSignal {}
-
     record Leaving() implements LockSignal {}
 
     record Receipt(ActorIdentity receipt) implements LockSignal {}
 
     record StopAfter(Optional<ActorRef<?>> user) implements LockSignal {}
 
-    record Watched(RingWatch.Signal signal) implements LockSignal {}
+    record ForReplica(LockReplica.Signal<LockState, Boolean> signal) implements LockSignal {}
 
     record Compare() implements LockSignal {}
-
-    record Answered(long requestNumber, boolean isDone) implements LockSignal {}
 }

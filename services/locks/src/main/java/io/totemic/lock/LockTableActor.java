@@ -26,13 +26,11 @@ import io.totemic.lock.TableSignal.Call;
 import io.totemic.lock.TableSignal.Close;
 import io.totemic.lock.TableSignal.CloseDue;
 import io.totemic.lock.TableSignal.Compare;
-import io.totemic.lock.TableSignal.Departed;
+import io.totemic.lock.TableSignal.ForReplica;
 import io.totemic.lock.TableSignal.Leaving;
 import io.totemic.lock.TableSignal.OwnerEnded;
 import io.totemic.lock.TableSignal.PatienceOver;
 import io.totemic.lock.TableSignal.Receipt;
-import io.totemic.lock.TableSignal.Viewed;
-import io.totemic.lock.TableSignal.Watched;
 import io.totemic.lock.TableSignal.Withdraw;
 import io.totemic.lock.core.TableEffect;
 import io.totemic.lock.core.TableEffect.Notice;
@@ -43,17 +41,11 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
-import io.totemic.quorum.VoteQuorum;
-import io.totemic.replicated.Absences;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.ReplicatedStateMachine;
-import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
-import io.totemic.replicated.core.NewLife;
-import io.totemic.spi.ReplicaCommand;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.Collections;
@@ -66,11 +58,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Terminated;
@@ -83,9 +73,6 @@ import org.slf4j.Logger;
 
 /** The lock table of one node: a replica of its state, {@link TableRequests}, and a {@link RingWatch}. */
 final class LockTableActor extends AbstractBehavior<Command> implements TableEffect.Handler {
-
-    /** As for a single lock: a table loses nothing if no other node knows it. */
-    private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
     private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
 
@@ -102,7 +89,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private final String name;
     private final TimerScheduler<Command> timers;
-    private final ActorRef<ReplicatedStateMachine.Command<TableState, Change, Outcome>> replica;
+    private final LockReplica<TableState, Change, Outcome> replica;
     private final TotemicNode node;
     private final Holders holders;
 
@@ -117,15 +104,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Effects<TableEffect> effects = new Effects<>();
     private final TreeMap<Long, Claim> claims = new TreeMap<>();
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
-    private final RingWatch<Command> watch;
-    private final Absences absences;
+    private final RingWatch<?> watch;
     private final TableRoom room;
     private final ReplicaRegistry.Delay readiness;
-    private Observation<TableState> observed;
-    private View<TableState> view;
     private Caller.Tenure tenure;
 
-    private boolean isHandingOver;
+    private boolean isMemberWatched;
 
     /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
     private boolean isOpening;
@@ -147,32 +131,16 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         super(context);
         this.name = name;
         this.timers = timers;
-        watch = new RingWatch<>(node, delay, timers, Watched::new);
+
         this.node = node;
         requests.onAgreeing();
         room = new TableRoom(node.services().budget(), LockTable.GROUP_PREFIX + name);
         readiness = node.services().registry().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
         holders = new Holders(context, node, new Leaving(), Receipt::new);
-        final ActorRef<Command> self = context.getSelf();
-        absences = new Absences(() -> self.tell(new TableSignal.StoodAside()));
-        replica = context.spawn(
-                ReplicatedStateMachine.create(
-                        node,
-                        LockTable.GROUP_PREFIX + name,
-                        new LockTableMachine(),
-                        ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES)
-                                .withNewLife(NewLife.WHEN_QUORATE)
-                                .withHandOver(HAND_OVER),
-                        absences),
-                "replica",
-                DispatcherSelector.sameAsParent());
-        // The table stops when its replica stops, and so do owners that watch the table.
-        context.watch(replica);
-        replica.tell(ReplicatedStateMachine.observe(observation -> self.tell(new Viewed(observation))));
-        node.quorum()
-                .subscribe(context.messageAdapter(
-                        VoteQuorum.VerdictChanged.class,
-                        verdict -> new Watched(new RingWatch.VerdictReceived(verdict))));
+        final var codecs = ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES);
+        final var type = LockReplica.typeOf(LockTable.GROUP_PREFIX + name, new LockTableMachine(), codecs);
+        replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
+        watch = replica.watch;
     }
 
     @Override
@@ -194,6 +162,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void end(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
+        callers().forEach(Caller::onTableEnded);
         requests.onStopped(effects);
         applyEffects();
         holders.close();
@@ -203,6 +172,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void vacate(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
+        callers().forEach(Caller::onTableEnded);
         requests.onLeaving(effects);
         applyEffects();
         callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
@@ -231,14 +201,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             }
         } else if (message instanceof Answered answered) {
             onAnswered(answered);
-        } else if (message instanceof Viewed viewed) {
-            onObserved(viewed.observation());
-        } else if (message instanceof TableSignal.StoodAside) {
-            watch.onOwnReplicaAside();
-            Optional.ofNullable(observed).ifPresent(this::onObserved);
-        } else if (message instanceof Watched watched) {
-            watch.on(watched.signal());
-            onNews();
+        } else if (message instanceof ForReplica wrapped) {
+            replica.on(wrapped.signal());
         } else if (message instanceof TableSignal.Timeout timeout) {
             onTimeout(timeout);
         } else if (message instanceof AnswerDue due) {
@@ -260,16 +224,19 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             onCall(call);
         } else if (message instanceof Withdraw withdrawn) {
             withdraw(withdrawn.caller());
-        } else if (message instanceof Departed) {
-            return Behaviors.stopped();
+
         } else {
             onLifeCycle(message);
         }
         applyEffects();
-        if (!closers.isEmpty() && holders.isVacated()) {
-            handOver();
+        if (ended.isPresent()) {
+            // The last releases go before the departure of the replica.
+            replica.client.send();
         }
-        return this;
+        if (!closers.isEmpty() && holders.isVacated()) {
+            replica.client.closing().handOver();
+        }
+        return replica.client.closing().isOver() ? Behaviors.stopped() : this;
     }
 
     private void onLifeCycle(final Command message) {
@@ -286,35 +253,22 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             timers.startSingleTimer(
                     new CloseDue(), NodeUsers.waitedFor(getContext().getSystem()));
         } else if (message instanceof CloseDue
-                && !isHandingOver
-                && !node.services().users().isLeaving()) {
+                && !node.services().users().isLeaving()
+                && replica.client.closing().handOver()) {
             // A node that leaves keeps such locks to its end.
             LOCK.warn("{}: locks pass on that were not released after the table was closed", name);
-            handOver();
         }
     }
 
-    private void handOver() {
-        if (!isHandingOver) {
-            isHandingOver = true;
-            final ReplicaCommand.Depart depart = new ReplicaCommand.Depart(new CompletableFuture<>());
-            getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed());
-            replica.tell(ReplicatedStateMachine.ofNode(depart));
+    private void onReplicaNews() {
+        final Optional<ServiceEnd> endOfReplica = replica.observed().flatMap(Observation::ended);
+        if (!isMemberWatched && replica.view() != null && endOfReplica.isEmpty()) {
+            isMemberWatched = true;
+            node.services().watchMember(replica.view().self(), () -> isMember.set(false));
         }
-    }
-
-    private void onObserved(final Observation<TableState> observation) {
-        if (view == null && observation.ended().isEmpty()) {
-            node.services().watchMember(observation.view().self(), () -> isMember.set(false));
-        }
-        observed = observation;
-        view = absences.viewOf(observation);
-        if (absences.takeOther(observation)) {
-            watch.onReplicaAside();
-        }
-        watch.onView(view);
         onNews();
-        observation.ended().ifPresent(this::end);
+        endOfReplica.ifPresent(this::end);
+        applyEffects();
     }
 
     private void onCall(final Call call) {
@@ -326,6 +280,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 timers.startSingleTimer(number, new PatienceOver(number), call.patience());
             }
         } else {
+            caller.onTableEnded();
             caller.on(notServing(caller.key()), null);
         }
     }
@@ -407,7 +362,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private boolean canDowngrade() {
-        return observed != null && observed.capabilities().has(Capability.LOCK_DOWNGRADES);
+        return replica.observed()
+                .filter(now -> now.capabilities().has(Capability.LOCK_DOWNGRADES))
+                .isPresent();
     }
 
     private boolean isOpen(final Caller caller) {
@@ -429,6 +386,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
         switch (watch.standing()) {
             case IN_FORCE -> {
+                final View<TableState> view = replica.view();
                 final Effects<TableEffect> compared = new Effects<>();
                 requests.onCanDowngrade(canDowngrade());
                 requests.onState(view.state(), view.place(), view.self(), compared);
@@ -437,10 +395,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 }
                 // The end of the takeover delay goes before the requests that it would have refused.
                 compared.drainTo(effects::add);
-                if (tenure == null
-                        || !tenure.ring().equals(view.ring())
-                        || tenure.absence() != observed.ownAbsences()) {
-                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, absences, observed.ownAbsences());
+                final long absence = replica.observed().orElseThrow().ownAbsences();
+                if (tenure == null || !tenure.ring().equals(view.ring()) || tenure.absence() != absence) {
+                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, replica.absences, absence);
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));
@@ -479,13 +436,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private LockTable.State stateOf(final String key) {
+        final View<TableState> view = replica.view();
         if (view == null) {
             return new LockTable.State(Role.SUSPENDED, List.of(), 0);
         }
-        final boolean isOutdated = view.isServing() && !watch.isSameRing();
+
         final List<NodeId> holders = view.state().holders(key);
-        return new LockTable.State(
-                isOutdated ? Role.SUSPENDED : view.role(), holders, view.state().requests(key) - holders.size());
+        return new LockTable.State(replica.role(), holders, view.state().requests(key) - holders.size());
     }
 
     @Override
@@ -517,11 +474,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void ask(final Change change) {
-        final ActorRef<Command> self = getContext().getSelf();
-        replica.tell(ReplicatedStateMachine.execute(
-                change,
-                answer -> self.tell(new Answered(
-                        change.requestNumber(), answer instanceof Done<Outcome> done ? done.result() : null))));
+        replica.ask(change, outcome -> onAnswered(new Answered(change.requestNumber(), outcome)));
     }
 
     @Override

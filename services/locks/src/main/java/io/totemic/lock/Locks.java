@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -46,6 +46,7 @@ public final class Locks implements AutoCloseable {
 
     private final ActorRef<Command> table;
     private final PendingCalls calls = new PendingCalls();
+    private final AtomicBoolean hasTableEnded = new AtomicBoolean();
     private final Runnable onClose;
     private final ThreadLocal<Map<String, Hold>> holds = ThreadLocal.withInitial(HashMap::new);
 
@@ -242,17 +243,14 @@ public final class Locks implements AutoCloseable {
             final Mode mode,
             final Duration patience,
             final boolean isDeadline) {
-        final Caller caller = new Caller(table, key, calls, call);
+        final Caller caller = new Caller(table, key, calls, call, hasTableEnded);
         call.reply().onAbandoned(caller::release);
         table.tell(new TableSignal.Call(caller, mode, patience, isDeadline));
     }
 
     /** Whether the request was refused because no lock will ever be granted here again. */
     boolean isFinal(final NotHeld refused) {
-        return refused.reason() == Reason.NOT_SERVING
-                && (isClosed()
-                        || Stream.of(CLOSED, STOPPED, ServiceEnd.NODE_ENDED)
-                                .anyMatch(end -> end.explanation().equals(refused.explanation())));
+        return refused.reason() == Reason.NOT_SERVING && (isClosed() || hasTableEnded.get());
     }
 
     /**

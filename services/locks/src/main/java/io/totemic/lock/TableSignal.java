@@ -9,7 +9,6 @@ import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.State;
 import io.totemic.lock.core.TableState;
-import io.totemic.replicated.Observation;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorIdentity;
@@ -33,17 +32,11 @@ sealed interface TableSignal extends LockTable.Command {
 
     record CloseDue() implements TableSignal {}
 
-    record Departed() implements TableSignal {}
-
     record Receipt(ActorIdentity receipt) implements TableSignal {}
 
     record OwnerEnded(ActorRef<Event> owner) implements TableSignal {}
 
-    record StoodAside() implements TableSignal {}
-
-    record Viewed(Observation<TableState> observation) implements TableSignal {}
-
-    record Watched(RingWatch.Signal signal) implements TableSignal {}
+    record ForReplica(LockReplica.Signal<TableState, TableState.Outcome> signal) implements TableSignal {}
 
     record Compare() implements TableSignal {}
 

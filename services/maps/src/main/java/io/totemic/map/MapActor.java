@@ -20,17 +20,13 @@ import io.totemic.map.MapSignal.CallUpdate;
 import io.totemic.map.MapSignal.CallWrite;
 import io.totemic.map.MapSignal.Close;
 import io.totemic.map.MapSignal.Decided;
-import io.totemic.map.MapSignal.Departed;
 import io.totemic.map.MapSignal.Destroy;
-import io.totemic.map.MapSignal.DestroyDue;
-import io.totemic.map.MapSignal.Drained;
-import io.totemic.map.MapSignal.ForRepeater;
+import io.totemic.map.MapSignal.ForClient;
 import io.totemic.map.MapSignal.GateDue;
 import io.totemic.map.MapSignal.ReadAgain;
 import io.totemic.map.MapSignal.ReadAnswered;
 import io.totemic.map.MapSignal.ReadDue;
 import io.totemic.map.MapSignal.Receipt;
-import io.totemic.map.MapSignal.TickDue;
 import io.totemic.map.MapSignal.TurnOver;
 import io.totemic.map.MapSignal.UpdateDue;
 import io.totemic.map.MapSignal.WatcherEnded;
@@ -48,18 +44,18 @@ import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
+import io.totemic.replicated.Absences;
 import io.totemic.replicated.Observation;
-import io.totemic.replicated.Repeater;
+import io.totemic.replicated.ReplicaClient;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.Role;
 import io.totemic.spi.NodeServices;
-import io.totemic.spi.ReplicaCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -74,27 +70,15 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /** The map of one node: a replica of its state, and the clients and watchers on this node. */
 final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
-    /** How long pending calls may still take when the map is closed. */
-    private static final Duration DRAINED_WITHIN = Duration.ofSeconds(1);
-
-    private enum Stage {
-        OPEN,
-        DRAINING,
-        HANDING_OVER
-    }
-
-    private final TimerScheduler<Command<K, V>> timers;
     private final NodeServices services;
     private final EntryCodec<K, V> codec;
     private final Duration timeout;
 
-    private final Repeater<MapState, MapCommand, MapResult, Command<K, V>> replica;
+    private final ReplicaClient<MapState, MapCommand, MapResult> replica;
     private final SharedReads<K, V> reads;
-    private final Destruction<K, V> destruction;
     private final Receipts receipts;
     private final CallbackBatches answers;
     private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
-    private final TickTimer<K, V> ticks;
     private final MapLimit limit;
     private final RememberedEntries<K, V> remembered;
     private final Sender sender;
@@ -109,7 +93,6 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private Role role = Role.SUSPENDED;
 
     private Capabilities capabilities = Capabilities.NONE;
-    private Stage stage = Stage.OPEN;
     private Optional<ServiceEnd> ended = Optional.empty();
 
     MapActor(
@@ -120,40 +103,39 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             final MapSettings<K, V> settings,
             final EntryCodec<K, V> codec) {
         super(context);
-        this.timers = timers;
+
         this.codec = codec;
         services = node.services();
         limit = new MapLimit(services.budget(), ReplicatedMap.GROUP_PREFIX + name, settings.limitBytes());
 
-        replica = new Repeater<>(
+        replica = new ReplicaClient<>(
                 context,
                 timers,
-                ForRepeater::new,
-                new Repeater.Subject<>(
-                        node,
+                ForClient::new,
+                node,
+                new ReplicatedType<>(
                         ReplicatedMap.GROUP_PREFIX + name,
                         new MapMachine(
                                 codec.indexed(MapState.EMPTY), limit::footprintOf, key -> codec.key(key), codec::value),
                         settings.replication(codec),
-                        MapCodecs.RESULTS,
+                        Optional.of(MapCodecs.RESULTS),
                         settings.patience(),
                         settings.usage()),
                 ReplicaDispatcher.PROPS,
+                new Absences(() -> {}),
                 this::onObserved);
         reads = new SharedReads<>(timers, settings.patience(), replica, context.getSelf());
         receipts = new Receipts(context, Receipt::new);
         watchers = new Subscribers<>(receipts, (before, now) -> MapEvents.between(before, now, codec));
-        destruction = new Destruction<>(timers, replica, settings.patience());
 
         answers = settings.hasDirectCallbacks()
                 ? new CallbackBatches(Runnable::run, Duration.ZERO)
                 : CallbackBatches.of(context.getSystem());
         timeout = settings.patience();
         final SchedulerClock clock = SchedulerClock.of(context.getSystem());
-        ticks = new TickTimer<>(timers, clock, replica);
 
         remembered = new RememberedEntries<>(timers, replica);
-        sender = new Sender(replica, ticks, () -> role, limit, remembered, codec.hasSpellings());
+        sender = new Sender(replica, () -> role, limit, remembered, codec.hasSpellings());
         turns = new Turns<>(timers);
         gate = new WriteGate<>(timers, timeout, turns, reads);
         updates = new Updates<>(
@@ -187,7 +169,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private Behavior<Command<K, V>> onMessage(final Command<K, V> message) {
-        if (message instanceof ForRepeater<K, V> wrapped) {
+        if (message instanceof ForClient<K, V> wrapped) {
             replica.on(wrapped.signal());
         } else if (message instanceof CallWrite<K, V> call) {
             begin(
@@ -238,26 +220,19 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             watchers.remove(gone.watcher());
         } else if (message instanceof Receipt<K, V> receipt) {
             receipts.on(receipt.receipt());
-        } else if (message instanceof TickDue<K, V>) {
-            ticks.onDue();
+
         } else if (message instanceof MapSignal.ForgetDue<K, V>) {
             remembered.onDue();
-        } else if (message instanceof Close<K, V> && stage == Stage.OPEN) {
-            stage = Stage.DRAINING;
-            services.registry().onClosing(getContext().getSelf().path());
-            timers.startSingleTimer(new Drained<>(), DRAINED_WITHIN);
+        } else if (message instanceof Close<K, V>) {
+            replica.closing().begin();
         } else if (message instanceof Destroy<K, V> destroy) {
-            destruction.add(destroy.call());
-            ended.ifPresent(destruction::onEnded);
-        } else if (message instanceof DestroyDue<K, V>) {
-            destruction.onDue();
-        } else if (message instanceof Departed<K, V>) {
-            return Behaviors.stopped();
+            replica.closing().destroy(destroy.interest(), destroy.client());
         }
-        if (stage == Stage.DRAINING && (message instanceof Drained<K, V> || isIdle())) {
-            handOver();
+        if (replica.closing().isDrained(reads.isIdle() && gate.isIdle() && updates.isIdle())) {
+            end(MapCalls.CLOSED);
+            replica.closing().handOver();
         }
-        return this;
+        return replica.closing().isOver() ? Behaviors.stopped() : this;
     }
 
     private void offerForReads(final ReadAnswered<K, V> answered) {
@@ -332,33 +307,16 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         updates.onTurnsChanged();
     }
 
-    private boolean isIdle() {
-        return replica.isIdle() && reads.isIdle() && gate.isIdle() && updates.isIdle();
-    }
-
-    /** As when the node leaves: a rolling deploy that closes its maps first must not lose them. */
-    private void handOver() {
-        stage = Stage.HANDING_OVER;
-        // The replica may have started only after the map was closed.
-        services.registry().onClosing(getContext().getSelf().path());
-        end(MapCalls.CLOSED);
-        final ReplicaCommand.Depart depart = new ReplicaCommand.Depart(new CompletableFuture<>());
-        getContext().pipeToSelf(depart.gone(), (done, failure) -> new Departed<>());
-        replica.tell(depart);
-    }
-
     private void end(final ServiceEnd reason) {
         if (ended.isEmpty()) {
             ended = Optional.of(reason);
             publish(latest.map().suspended());
-            ticks.stop();
         }
         final ServiceEnd first = ended.orElseThrow();
         updates.end(first);
         replica.end(first);
         gate.end();
         reads.giveUp(first.explanation());
-        destruction.onEnded(first);
     }
 
     private void onObserved(final Observation<MapState> observation) {
@@ -375,7 +333,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
             capabilities = observation.capabilities();
             limit.onStarted();
-            ticks.onView(view);
+
             updates.onObserved(observation);
             gate.inVain(observation.isLost());
             if (turns.onClaims(view.isServing() ? view.state().claims() : List.of())) {

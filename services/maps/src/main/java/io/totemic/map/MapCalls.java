@@ -9,6 +9,8 @@ import io.totemic.calls.Reply;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.core.Stored;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -116,7 +118,15 @@ final class MapCalls<K, V> {
                         cause != PendingCalls.Cause.FULL && pending.hasEndedAs(ServiceEnd.Kind.DESTROYED)
                                 ? Done.getInstance()
                                 : failing.of(cause, explanation),
-                call -> actor.tell(new MapSignal.Destroy<>(call)));
+                call -> actor.tell(
+                        new MapSignal.Destroy<>(call.reply(), answer -> call.answer(() -> doneOrThrow(answer)))));
+    }
+
+    private static Done doneOrThrow(final ReplicatedStateMachine.Answer<Void> answer) {
+        if (answer instanceof ReplicatedStateMachine.Done<Void>) {
+            return Done.getInstance();
+        }
+        throw Refusals.failure(Refusals.of(answer, Role.SERVING));
     }
 
     Reply<Optional<Entry<V>>> get(final K key) {

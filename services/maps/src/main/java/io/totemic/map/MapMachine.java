@@ -14,14 +14,16 @@ import io.totemic.map.core.Stored;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.TimedMachine;
+import io.totemic.replicated.core.Timed;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 
 /** {@link MapState} as a replicated state machine. */
-final class MapMachine implements InspectableMachine<MapState, MapCommand, MapResult> {
-
+final class MapMachine
+        implements InspectableMachine<MapState, MapCommand, MapResult>, TimedMachine<MapState, MapCommand, MapResult> {
     private final MapState initial;
     private final Function<MapState, Footprint> sizes;
     private final Function<Bytes, ?> keys;
@@ -56,6 +58,21 @@ final class MapMachine implements InspectableMachine<MapState, MapCommand, MapRe
     @Override
     public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
         return state.retain(stayed);
+    }
+
+    @Override
+    public Timed timeOf(final MapState state) {
+        return state;
+    }
+
+    @Override
+    public MapCommand tick(final long number) {
+        return new MapCommand.Tick(number);
+    }
+
+    @Override
+    public boolean hasCounted(final MapResult result) {
+        return result.equals(new MapResult.Ticked(true));
     }
 
     @Override

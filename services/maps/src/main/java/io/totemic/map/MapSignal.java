@@ -4,7 +4,6 @@
  */
 package io.totemic.map;
 
-import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ReadReply;
@@ -13,13 +12,12 @@ import io.totemic.map.core.Claim;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;
-import io.totemic.replicated.Repeater;
+import io.totemic.replicated.ReplicaClient;
 import io.totemic.replicated.ReplicatedStateMachine;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -53,15 +51,10 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Command<K, V> {
 
     record Close<K, V>() implements MapSignal<K, V> {}
 
-    record Destroy<K, V>(PendingCalls.Call<Done> call) implements MapSignal<K, V> {}
+    record Destroy<K, V>(Reply<?> interest, Consumer<ReplicatedStateMachine.Answer<Void>> client)
+            implements MapSignal<K, V> {}
 
-    record DestroyDue<K, V>() implements MapSignal<K, V> {}
-
-    record Drained<K, V>() implements MapSignal<K, V> {}
-
-    record Departed<K, V>() implements MapSignal<K, V> {}
-
-    record ForRepeater<K, V>(Repeater.Signal<MapState, MapResult> signal) implements MapSignal<K, V> {}
+    record ForClient<K, V>(ReplicaClient.Signal<MapState, MapResult> signal) implements MapSignal<K, V> {}
 
     record Receipt<K, V>(ActorIdentity receipt) implements MapSignal<K, V> {}
 
@@ -71,8 +64,6 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Command<K, V> {
     record ReadAgain<K, V>() implements MapSignal<K, V> {}
 
     record ReadDue<K, V>(Patience.Due due) implements MapSignal<K, V> {}
-
-    record TickDue<K, V>() implements MapSignal<K, V> {}
 
     record ForgetDue<K, V>() implements MapSignal<K, V> {}
 

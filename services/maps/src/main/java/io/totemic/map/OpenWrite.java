@@ -14,8 +14,8 @@ import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
 import io.totemic.protocol.Capability;
 import io.totemic.replicated.Observation;
-import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.Revisable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -29,12 +29,13 @@ import java.util.function.ToLongFunction;
  * for. If a change relies on which spellings are stored, checks of that follow the changes as guards. A write whose
  * guard fails has changed nothing, and is revised. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
  */
-final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResult> {
+final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     private final EncodedWrites writes;
     private final Hints hints;
     private final ToLongFunction<MapState> limit;
     private final boolean isAdmitted;
     private final Consumer<Answer<MapResult>> client;
+    private int revisions;
 
     // What was sent since the last result: a repetition may get the answer to any of it.
     private boolean hadGuards;
@@ -157,7 +158,13 @@ final class OpenWrite implements Repeater.Request<MapState, MapCommand, MapResul
                         || (unmet.current() == null && found.get(unmet.change())));
         hadGuards = false;
         found.clear();
+        revisions += isOutdated ? 1 : 0;
         return isOutdated;
+    }
+
+    @Override
+    public int revisions() {
+        return revisions;
     }
 
     @Override

@@ -10,7 +10,8 @@ import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
-import io.totemic.replicated.Repeater;
+import io.totemic.replicated.ReplicaClient;
+import io.totemic.replicated.Request;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -24,11 +25,11 @@ final class RememberedEntries<K, V> {
     private static final Duration FORGOTTEN_AFTER = Duration.ofMillis(200);
 
     private final TimerScheduler<Command<K, V>> timers;
-    private final Repeater<MapState, MapCommand, MapResult, ?> replica;
+    private final ReplicaClient<MapState, MapCommand, MapResult> replica;
     private long bytes;
 
     RememberedEntries(
-            final TimerScheduler<Command<K, V>> timers, final Repeater<MapState, MapCommand, MapResult, ?> replica) {
+            final TimerScheduler<Command<K, V>> timers, final ReplicaClient<MapState, MapCommand, MapResult> replica) {
         this.timers = timers;
         this.replica = replica;
     }
@@ -47,6 +48,6 @@ final class RememberedEntries<K, V> {
 
     void onDue() {
         bytes = 0;
-        replica.add(Repeater.Request.of(new MapCommand.Write(List.of(), 0), answer -> {}));
+        replica.add(Request.of(new MapCommand.Write(List.of(), 0), answer -> {}));
     }
 }

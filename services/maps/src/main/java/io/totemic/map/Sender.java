@@ -10,29 +10,28 @@ import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
-import io.totemic.replicated.Repeater;
+import io.totemic.replicated.ReplicaClient;
+import io.totemic.replicated.Request;
 import io.totemic.replicated.Role;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Turns the writes of this node into requests to its replica. Part of the actor. */
 final class Sender {
-    private final Repeater<MapState, MapCommand, MapResult, ?> replica;
-    private final TickTimer<?, ?> ticks;
+    private final ReplicaClient<MapState, MapCommand, MapResult> replica;
     private final Supplier<Role> role;
     private final MapLimit limit;
     private final RememberedEntries<?, ?> remembered;
     private final boolean hasSpellings;
 
     Sender(
-            final Repeater<MapState, MapCommand, MapResult, ?> replica,
-            final TickTimer<?, ?> ticks,
+            final ReplicaClient<MapState, MapCommand, MapResult> replica,
             final Supplier<Role> role,
             final MapLimit limit,
             final RememberedEntries<?, ?> remembered,
             final boolean hasSpellings) {
         this.replica = replica;
-        this.ticks = ticks;
+
         this.role = role;
         this.limit = limit;
         this.remembered = remembered;
@@ -43,7 +42,7 @@ final class Sender {
      * Has a write made. Returns what ends its patience.
      *
      * @param turn null if the write neither claims nor ends one
-     * @param isAdmitted see {@link Repeater.Request#isAdmitted}
+     * @param isAdmitted see {@link Request#isAdmitted}
      */
     Runnable send(
             final EncodedWrites writes,
@@ -51,8 +50,8 @@ final class Sender {
             final boolean isAdmitted,
             final Consumer<WriteOutcome> client) {
         final boolean isTimed = Change.isAnyTimed(writes.changes());
-        final int spareTicks = isTimed ? ticks.beforeTimedWrite() : 0;
-        final Runnable onAnswered = isTimed ? ticks.measure() : () -> {};
+        final int spareTicks = isTimed ? replica.ticks().beforeTimedWrite() : 0;
+        final Runnable onAnswered = isTimed ? replica.ticks().measure() : () -> {};
         final long number = replica.add(new OpenWrite(
                 writes,
                 new Hints(writes.wantsFormer(), hasSpellings, spareTicks, turn),

@@ -16,7 +16,7 @@ import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Patience;
-import io.totemic.replicated.Repeater;
+import io.totemic.replicated.ReplicaClient;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
@@ -44,7 +44,7 @@ final class SharedReads<K, V> {
 
     private final TimerScheduler<Command<K, V>> timers;
     private final Patience<Command<K, V>> patience;
-    private final Repeater<MapState, MapCommand, MapResult, ?> replica;
+    private final ReplicaClient<MapState, MapCommand, MapResult> replica;
     private final ActorRef<Command<K, V>> self;
     private final TreeMap<Long, Consumer<ReadReply<K, V>>> readers = new TreeMap<>();
 
@@ -58,7 +58,7 @@ final class SharedReads<K, V> {
     SharedReads(
             final TimerScheduler<Command<K, V>> timers,
             final Duration patience,
-            final Repeater<MapState, MapCommand, MapResult, ?> replica,
+            final ReplicaClient<MapState, MapCommand, MapResult> replica,
             final ActorRef<Command<K, V>> self) {
         this.timers = timers;
         this.patience = new Patience<>(timers, patience, ReadDue::new, readers.navigableKeySet());

@@ -23,11 +23,6 @@ public final class Absences {
         this.onBegun = onBegun;
     }
 
-    /** For an owner that need not know. */
-    static Absences unobserved() {
-        return new Absences(() -> {});
-    }
-
     /** Returns the number of the absence that begins. */
     long begin() {
         final long number = begun.incrementAndGet();

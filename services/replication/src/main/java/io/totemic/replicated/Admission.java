@@ -19,6 +19,7 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Standing;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -32,7 +33,6 @@ final class Admission<S, C, R> {
     private final Clients<S, R> clients;
     private final ReplicaEffect.Handler handler;
     private final Effects<ReplicaEffect> effects = new Effects<>();
-    private Series series = new Series();
     private Optional<ServiceEnd> ended = Optional.empty();
 
     Admission(
@@ -55,7 +55,7 @@ final class Admission<S, C, R> {
 
     /** Whether requests are open that must not overtake each other. */
     boolean isInSeries() {
-        return series.hasUnanswered();
+        return clients.line().hasUnanswered();
     }
 
     /** Handles the message if it is a call. */
@@ -76,7 +76,7 @@ final class Admission<S, C, R> {
             client.accept(refusal());
             return;
         }
-        final long request = core.nextRequests(1);
+        final long request = core.nextRequest();
         clients.addRead(request, client);
         gather();
         core.onReadOrdered(request, effects);
@@ -89,28 +89,32 @@ final class Admission<S, C, R> {
             client.accept(refusal());
             return;
         }
-        final long request = core.nextRequests(1);
+        final long request = core.nextRequest();
         clients.addRead(request, client);
         clients.onRead(request);
     }
 
     private void execute(final C command, final Consumer<Answer<R>> client) {
-        final long request = core.nextRequests(1);
-        clients.addCommands(request, Batch.ofOne(client));
+        final long request = core.nextRequest();
+        clients.addCommand(request, client);
+        gather();
         submit(request, command);
     }
 
     private void executeInOrder(final CallInOrder<S, C, R> call) {
-        series = call.series();
-        long request = core.nextRequests(call.commands().size());
-        clients.addCommands(request, new Batch<>(series, call.commands().size(), call.client()));
-        for (final C command : call.commands()) {
-            if (ended.isEmpty() && (series.isBroken() || core.standing() != Standing.SERVING)) {
+        // The client has gathered these commands, so they wait for no others.
+        final boolean isAlone = core.beginGathering();
+        for (final Map.Entry<Long, C> command : call.commands()) {
+            final long request = clients.line().add(call.series(), command.getKey());
+            if (ended.isEmpty() && (clients.line().isBroken() || core.standing() != Standing.SERVING)) {
                 clients.answerCommand(request, new TryAgain<>());
             } else {
-                submit(request, command);
+                submit(request, command.getValue());
             }
-            request++;
+        }
+        if (isAlone && ended.isEmpty()) {
+            core.onGathered(effects);
+            effects.drainTo(ReplicaEffect::applyTo, handler);
         }
     }
 
@@ -134,7 +138,6 @@ final class Admission<S, C, R> {
                     new Refused<>("the command has " + command.length + " bytes, must have at most " + mostBytes));
             return;
         }
-        gather();
         core.onExecute(request, command, effects);
         // At once, because a refusal must stop the rest of a series.
         effects.drainTo(ReplicaEffect::applyTo, handler);

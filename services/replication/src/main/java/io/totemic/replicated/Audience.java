@@ -6,22 +6,18 @@ package io.totemic.replicated;
 
 import io.totemic.calls.Receipts;
 import io.totemic.calls.Subscribers;
-import io.totemic.replicated.ReplicaSignal.Observe;
 import io.totemic.replicated.ReplicaSignal.Receipt;
 import io.totemic.replicated.ReplicaSignal.SubscriberEnded;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Subscribe;
 import io.totemic.replicated.ReplicatedStateMachine.View;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
-/** Those who follow the state of a replica: subscribers, and the actor that has spawned it. */
+/** The actors that have subscribed to the views of a replica. */
 final class Audience<S, C, R> {
     private final ActorContext<Command<S, C, R>> context;
     private final Receipts receipts;
     private final Subscribers<View<S>, View<S>> subscribers;
-    private Consumer<Observation<S>> observer = observation -> {};
-    private Observation<S> latest;
 
     Audience(final ActorContext<Command<S, C, R>> context) {
         this.context = context;
@@ -38,15 +34,10 @@ final class Audience<S, C, R> {
             subscribers.remove(ended.subscriber());
         } else if (message instanceof Receipt<S, C, R> receipt) {
             receipts.on(receipt.receipt());
-        } else if (message instanceof Observe<S, C, R> observe) {
-            observer = observe.observer();
-            observer.accept(latest);
         }
     }
 
-    void publish(final Observation<S> observation) {
-        latest = observation;
-        observer.accept(observation);
-        subscribers.publish(observation.view());
+    void publish(final View<S> view) {
+        subscribers.publish(view);
     }
 }

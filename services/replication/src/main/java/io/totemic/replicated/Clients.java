@@ -30,8 +30,9 @@ final class Clients<S, R> {
     /** A state or null, and the request of this replica that is answered there, or 0. */
     private record Step<S, R>(S state, Place place, long request, R result, int bytes) {}
 
-    /** By the number of their first request; the others follow it. */
-    private final TreeMap<Long, Batch<R>> executing = new TreeMap<>();
+    private final ClientLine<S, R> line;
+    /** The commands that actors have sent straight to the replica. */
+    private final Map<Long, Consumer<Answer<R>>> executing = new TreeMap<>();
 
     private final Map<Long, Consumer<Answer<S>>> reading = new HashMap<>();
     private final ArrayDeque<Step<S, R>> unconfirmed = new ArrayDeque<>();
@@ -42,7 +43,8 @@ final class Clients<S, R> {
     private S state;
     private Place place;
 
-    Clients(final S state, final Place place) {
+    Clients(final S state, final Place place, final ClientLine<S, R> line) {
+        this.line = line;
         this.state = state;
         this.place = place;
     }
@@ -82,8 +84,12 @@ final class Clients<S, R> {
         isDurable = true;
     }
 
-    void addCommands(final long firstRequest, final Batch<R> batch) {
-        executing.put(firstRequest, batch);
+    ClientLine<S, R> line() {
+        return line;
+    }
+
+    void addCommand(final long request, final Consumer<Answer<R>> client) {
+        executing.put(request, client);
     }
 
     void addRead(final long request, final Consumer<Answer<S>> client) {
@@ -154,12 +160,10 @@ final class Clients<S, R> {
         unconfirmedBytes = 0;
     }
 
-    /** Answers all requests, because the replica has ended. */
+    /** The replica has ended. A {@link ReplicaClient} gives up its calls itself when it hears of that. */
     void end(final String reason) {
-        while (!executing.isEmpty()) {
-            answerCommand(
-                    executing.firstKey() + executing.firstEntry().getValue().firstOpen(), new Unknown<>(reason));
-        }
+        executing.values().forEach(client -> reply(client, new Unknown<>(reason)));
+        executing.clear();
         new TreeMap<>(reading).values().forEach(client -> reply(client, new ReplicatedStateMachine.Refused<>(reason)));
 
         reading.clear();
@@ -180,13 +184,10 @@ final class Clients<S, R> {
     }
 
     void answerCommand(final long request, final Answer<R> answer) {
-        final Map.Entry<Long, Batch<R>> found = executing.floorEntry(request);
-        final Batch<R> batch = found.getValue();
-        if (batch.answer((int) (request - found.getKey()), answer)) {
-            replies.add(batch::send);
-        }
-        if (batch.firstOpen() < 0) {
-            executing.remove(found.getKey());
+        if (ClientLine.isOfClient(request)) {
+            line.answer(request, answer);
+        } else {
+            reply(executing.remove(request), answer);
         }
     }
 
@@ -196,6 +197,7 @@ final class Clients<S, R> {
 
     /** Sends the answers. They wait for this call, so that a view that shows a command can go before its answer. */
     void sendReplies() {
+        line.flush();
         replies.forEach(Runnable::run);
         replies.clear();
     }

@@ -9,7 +9,6 @@ import io.totemic.TotemicNode;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * A replica of a {@link StateMachine} that repeats commands on behalf of its clients: each command is executed once,
@@ -57,9 +56,6 @@ public final class ExactlyOnce {
             final ReplicationSettings<S, C> settings,
             final PayloadCodec<R> results,
             final Duration patience) {
-        final Repeater.Subject<S, C, R> subject = new Repeater.Subject<>(
-                node, group, machine, settings, results, Patience.checked(patience), Usage.GENERAL);
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, subject)));
+        return RepeatingActor.create(node, ReplicatedType.of(group, machine, settings, results, patience));
     }
 }

@@ -27,4 +27,9 @@ public record Observation<S>(
         Optional<ServiceEnd> ended,
         Capabilities capabilities,
         long ownAbsences,
-        long otherAbsences) {}
+        long otherAbsences) {
+    <T> Observation<T> with(final T state) {
+        final var shown = new ReplicatedStateMachine.View<>(state, view.place(), view.role(), view.ring(), view.self());
+        return new Observation<>(shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences);
+    }
+}

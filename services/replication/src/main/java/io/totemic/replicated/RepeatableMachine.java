@@ -53,8 +53,10 @@ final class RepeatableMachine<S, C, R>
     record Result<R>(Place client, boolean isKnown, R answer) {}
 
     private final StateMachine<S, C, R> machine;
+    private final boolean hasSessions;
 
-    RepeatableMachine(final StateMachine<S, C, R> machine) {
+    RepeatableMachine(final StateMachine<S, C, R> machine, final boolean hasSessions) {
+        this.hasSessions = hasSessions;
         this.machine = machine;
     }
 
@@ -68,7 +70,7 @@ final class RepeatableMachine<S, C, R>
             final Remembered<S, R> state, final Numbered<C> command, final GroupMember sender, final Place place) {
         final Sessions<R> answered = state.answered();
         final Place client = command.client();
-        if (client.equals(Place.NONE)) {
+        if (hasSessions && client.equals(Place.NONE)) {
             return new Applied<>(
                     new Remembered<>(state.state(), answered.begin(place)), new Result<>(place, true, null));
         }
@@ -83,7 +85,9 @@ final class RepeatableMachine<S, C, R>
         return new Applied<>(
                 new Remembered<>(
                         applied.state(),
-                        answered.with(client, command.number(), command.heardBelow(), applied.result())),
+                        hasSessions
+                                ? answered.with(client, command.number(), command.heardBelow(), applied.result())
+                                : answered),
                 new Result<>(client, true, applied.result()));
     }
 

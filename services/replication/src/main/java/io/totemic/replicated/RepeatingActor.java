@@ -4,42 +4,77 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.TotemicNode;
+import io.totemic.budget.StateBudget;
+import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.calls.WholeSteps;
+import io.totemic.replicated.ReplicaSignal.Attach;
+import io.totemic.replicated.ReplicaSignal.CallDestroy;
 import io.totemic.replicated.ReplicaSignal.CallExecute;
-import io.totemic.replicated.ReplicaSignal.ForRepeater;
+import io.totemic.replicated.ReplicaSignal.CallGrowing;
+import io.totemic.replicated.ReplicaSignal.CallRead;
+import io.totemic.replicated.ReplicaSignal.Close;
+import io.totemic.replicated.ReplicaSignal.ForClient;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** A {@link Repeater} for clients that are actors. Views pass through it as answers do, so they keep their order. */
+/**
+ * The actor behind {@link ExactlyOnce} and {@link ReplicatedService}. Views pass through it as answers do, so they keep
+ * their order.
+ */
 final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
-    private final Repeater<S, C, R, Command<S, C, R>> repeater;
-    private final Audience<S, C, R> audience;
-    private View<S> view;
+    static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the replica has stopped");
 
-    RepeatingActor(
+    private final ReplicaClient<S, C, R> client;
+    private final Audience<S, C, R> audience;
+    private final List<PendingCalls> handles = new ArrayList<>();
+    private final ReplicatedType<S, C, R> type;
+    private final StateBudget budget;
+    private View<S> view;
+    /** By how much the pending commands may make the state grow. */
+    private long growthBytes;
+
+    static <S, C, R> Behavior<Command<S, C, R>> create(final TotemicNode node, final ReplicatedType<S, C, R> type) {
+        return WholeSteps.only(Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, node, type))));
+    }
+
+    private RepeatingActor(
             final ActorContext<Command<S, C, R>> context,
             final TimerScheduler<Command<S, C, R>> timers,
-            final Repeater.Subject<S, C, R> subject) {
+            final TotemicNode node,
+            final ReplicatedType<S, C, R> type) {
         super(context);
+        this.type = type;
+        budget = node.services().budget();
         audience = new Audience<>(context);
-        view = new View<>(subject.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
-        repeater = new Repeater<>(
-                context, timers, ForRepeater::new, subject, DispatcherSelector.sameAsParent(), observation -> {
-                    view = observation.view();
-                    audience.publish(observation);
-                });
+        view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
+        final Props props = DispatcherSelector.sameAsParent();
+        client = new ReplicaClient<>(
+                context, timers, ForClient::new, node, type, props, new Absences(() -> {}), this::onObserved);
+    }
+
+    private void onObserved(final Observation<S> observation) {
+        view = observation.view();
+        audience.publish(view);
     }
 
     @Override
@@ -52,7 +87,8 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     }
 
     private Behavior<Command<S, C, R>> onEnd() {
-        repeater.end(ServiceEnd.Kind.CLOSED.because("the replica has stopped"));
+        client.end(STOPPED);
+        handles.forEach(handle -> handle.stop(STOPPED));
         return this;
     }
 
@@ -61,19 +97,47 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             if (execute.command() == null) {
                 execute.replyTo().tell(new Refused<>("the command is null"));
             } else {
-                repeater.add(Repeater.Request.of(execute.command(), execute.replyTo()::tell));
+                client.add(Request.of(execute.command(), execute.replyTo()::tell));
             }
         } else if (message instanceof CallExecute<S, C, R> call) {
-            repeater.add(Repeater.Request.of(call.command(), call.client()));
-        } else if (message instanceof ForRepeater<S, C, R> wrapped) {
-            repeater.on(wrapped.signal());
+            client.add(Request.of(call.command(), call.client()));
+        } else if (message instanceof ForClient<S, C, R> wrapped) {
+            client.on(wrapped.signal());
         } else if (message instanceof ReadOrdered<S, C, R> read) {
-            repeater.read(true, (answer, isLatest) -> read.replyTo().tell(answer));
+            client.read(true, (answer, isLatest) -> read.replyTo().tell(answer));
         } else if (message instanceof ReadLocal<S, C, R> read) {
             read.replyTo().tell(view);
+        } else if (message instanceof CallRead<S, C, R> read) {
+            client.read(true, read.client());
+        } else if (message instanceof CallGrowing<S, C, R> call) {
+            executeIfRoom(call);
+        } else if (message instanceof CallDestroy<S, C, R> call) {
+            client.closing().destroy(call.interest(), call.client());
+        } else if (message instanceof Attach<S, C, R> attach) {
+            handles.add(attach.handle());
+        } else if (message instanceof Close<S, C, R>) {
+            client.closing().begin();
         } else {
             audience.on(message);
         }
-        return this;
+        if (client.closing().isDrained(true)) {
+            client.end(STOPPED);
+            client.closing().handOver();
+        }
+        return client.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private void executeIfRoom(final CallGrowing<S, C, R> call) {
+        final long usedBytes =
+                InspectableMachine.footprintOf(type.machine(), view.state()).heapBytes();
+        if (call.bytes() > 0 && usedBytes + growthBytes + call.bytes() > budget.roomFor(type.group())) {
+            call.client().accept(new TryAgain<>(budget.onBudgetFull(type.group())));
+            return;
+        }
+        growthBytes += call.bytes();
+        client.add(new Request.Fixed<>(call.command(), call.bytes(), true, answer -> {
+            growthBytes -= call.bytes();
+            call.client().accept(answer);
+        }));
     }
 }

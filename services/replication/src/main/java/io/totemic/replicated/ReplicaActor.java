@@ -116,6 +116,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
             final Usage usage,
+            final ClientLine<S, R> client,
             final ReplicaMemory<S> memory,
             final LogReplay.Loaded<S> loaded) {
         super(context);
@@ -163,7 +164,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         tail));
         report = new ReplicaReport(group.name(), core, reasons, resources);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
-        clients = new Clients<>(loaded == null ? machine.initialState() : loaded.state(), Place.of(core.version()));
+        clients = new Clients<>(
+                loaded == null ? machine.initialState() : loaded.state(), Place.of(core.version()), client);
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         ticks = new Ticks<>(timers, services, core);
         lives = new LifeNotes<>(self, timers, services.resources().lives(), group.name(), ticks.life);
@@ -184,6 +186,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         gate = new PrimaryGate(services);
         audience = new Audience<>(context);
         publish();
+        clients.sendReplies();
         user = services.users().onEnd(() -> self.tell(new NodeEnded<>()));
     }
 
@@ -261,6 +264,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         clients.end(reason.explanation());
         clients.sendReplies();
         publish();
+        clients.line().flush();
         handOver.complete();
     }
 
@@ -403,14 +407,17 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         resources
                 .registration()
                 .show(settings.isDurable() || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
-        audience.publish(new Observation<>(
-                view(),
-                core.shortage() != null && core.shortage().isLost(),
-                !core.awaitedOpeners().isEmpty(),
-                ended,
-                capabilities,
-                core.ownAbsences(),
-                core.otherAbsences()));
+        final View<S> view = view();
+        audience.publish(view);
+        clients.line()
+                .show(new Observation<>(
+                        view,
+                        core.shortage() != null && core.shortage().isLost(),
+                        !core.awaitedOpeners().isEmpty(),
+                        ended,
+                        capabilities,
+                        core.ownAbsences(),
+                        core.otherAbsences()));
     }
 
     private void applyEffects() {

@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
+import io.totemic.calls.PendingCalls;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.ReadFence;
@@ -16,7 +17,9 @@ import io.totemic.replicated.core.Round;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.RecordFiles;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,10 +29,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The messages that a replica receives from its own parts and from its node. */
 sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S, C, R> {
 
-    record Observe<S, C, R>(Consumer<Observation<S>> observer) implements ReplicaSignal<S, C, R> {}
-
-    record CallInOrder<S, C, R>(Series series, List<C> commands, Consumer<List<Batch.Answered<R>>> client)
-            implements ReplicaSignal<S, C, R> {}
+    /** Commands of the {@link ReplicaClient}, each with the number of its call. */
+    record CallInOrder<S, C, R>(long series, List<Map.Entry<Long, C>> commands) implements ReplicaSignal<S, C, R> {}
 
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
 
@@ -96,7 +97,17 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
 
     record Receipt<S, C, R>(ActorIdentity receipt) implements ReplicaSignal<S, C, R> {}
 
-    record ForRepeater<S, C, R>(Repeater.Signal<S, R> signal) implements ReplicaSignal<S, C, R> {}
+    record ForClient<S, C, R>(ReplicaClient.Signal<S, R> signal) implements ReplicaSignal<S, C, R> {}
 
     record SubscriberEnded<S, C, R>(ActorRef<View<S>> subscriber) implements ReplicaSignal<S, C, R> {}
+
+    // From a ReplicatedService to its actor.
+
+    record Attach<S, C, R>(PendingCalls handle) implements ReplicaSignal<S, C, R> {}
+
+    record CallGrowing<S, C, R>(C command, long bytes, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
+
+    record CallDestroy<S, C, R>(Future<?> interest, Consumer<Answer<Void>> client) implements ReplicaSignal<S, C, R> {}
+
+    record Close<S, C, R>() implements ReplicaSignal<S, C, R> {}
 }

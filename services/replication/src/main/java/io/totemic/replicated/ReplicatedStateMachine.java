@@ -10,7 +10,6 @@ import io.totemic.calls.WholeSteps;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.spi.ReplicaCommand;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -88,18 +87,6 @@ public final class ReplicatedStateMachine {
     @InternalApi
     public static <S, C, R> Command<S, C, R> execute(final C command, final Consumer<Answer<R>> client) {
         return new ReplicaSignal.CallExecute<>(command, client);
-    }
-
-    /** {@link Subscribe} with a function that misses no change. It runs on the replica and must only pass them on. */
-    @InternalApi
-    public static <S, C, R> Command<S, C, R> observe(final Consumer<Observation<S>> observer) {
-        return new ReplicaSignal.Observe<>(observer);
-    }
-
-    /** What the node would send, for the actor that has spawned the replica. */
-    @InternalApi
-    public static <S, C, R> Command<S, C, R> ofNode(final ReplicaCommand command) {
-        return new ReplicaSignal.OfNode<>(command);
     }
 
     /**
@@ -201,18 +188,7 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
-        return create(node, group, machine, settings, Usage.GENERAL);
-    }
-
-    /** The same for an owner that must know when the replica stands aside. */
-    @InternalApi
-    public static <S, C, R> Behavior<Command<S, C, R>> create(
-            final TotemicNode node,
-            final String group,
-            final StateMachine<S, C, R> machine,
-            final ReplicationSettings<S, C> settings,
-            final Absences absences) {
-        return create(node, group, machine, settings, Usage.GENERAL, absences);
+        return create(node, group, machine, settings, Usage.GENERAL, new Absences(() -> {}), news -> {});
     }
 
     static <S, C, R> Behavior<Command<S, C, R>> create(
@@ -220,17 +196,9 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
-            final Usage usage) {
-        return create(node, group, machine, settings, usage, Absences.unobserved());
-    }
-
-    private static <S, C, R> Behavior<Command<S, C, R>> create(
-            final TotemicNode node,
-            final String group,
-            final StateMachine<S, C, R> machine,
-            final ReplicationSettings<S, C> settings,
             final Usage usage,
-            final Absences absences) {
+            final Absences absences,
+            final Consumer<ClientLine.News<S, R>> client) {
         return WholeSteps.only(Behaviors.setup(
                 context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> new StartingReplica<>(
                                 context,
@@ -240,7 +208,8 @@ public final class ReplicatedStateMachine {
                                 machine,
                                 settings.with(settings.commands(), SerializedPayloads.tolerant(settings.states())),
                                 usage,
-                                absences)
+                                absences,
+                                new ClientLine<>(client))
                         .start())));
     }
 }

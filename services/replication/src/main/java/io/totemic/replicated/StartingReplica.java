@@ -23,7 +23,6 @@ import io.totemic.replicated.ReplicaSignal.Joined;
 import io.totemic.replicated.ReplicaSignal.LifeStored;
 import io.totemic.replicated.ReplicaSignal.MemoryShort;
 import io.totemic.replicated.ReplicaSignal.NotJoined;
-import io.totemic.replicated.ReplicaSignal.Observe;
 import io.totemic.replicated.ReplicaSignal.OfNode;
 import io.totemic.replicated.ReplicaSignal.Probe;
 import io.totemic.replicated.ReplicaSignal.QuorumChanged;
@@ -130,6 +129,7 @@ final class StartingReplica<S, C, R> {
     private final Usage usage;
     private final Resources resources;
     private final Absences absences;
+    private final ClientLine<S, R> client;
     private final ReplicaMemory<S> memory;
     private Watchdog watchdog;
     private LogReplay.Loaded<S> loaded;
@@ -144,7 +144,9 @@ final class StartingReplica<S, C, R> {
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings,
             final Usage usage,
-            final Absences absences) {
+            final Absences absences,
+            final ClientLine<S, R> client) {
+        this.client = client;
         this.usage = usage;
         this.absences = absences;
         this.context = context;
@@ -257,7 +259,17 @@ final class StartingReplica<S, C, R> {
                     .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status()))));
             return Behaviors.withTimers(timers -> early.unstashAll(new ReplicaActor<>(
-                    context, timers, joined, resources, watchdog, machine, settings, usage, memory, takeLoaded())));
+                    context,
+                    timers,
+                    joined,
+                    resources,
+                    watchdog,
+                    machine,
+                    settings,
+                    usage,
+                    client,
+                    memory,
+                    takeLoaded())));
         }
         if (message instanceof FileRead<S, C, R> read) {
             return read.turn().equals(resources.turn()) && !isSecond ? onFileRead(read) : Behaviors.same();
@@ -274,16 +286,7 @@ final class StartingReplica<S, C, R> {
         }
         if (message instanceof Destroy<S, C, R> destroy) {
             destroy.refusal().accept("the replica has not joined its group");
-        } else if (message instanceof Observe<S, C, R> observe && refusal != null) {
-            observe.observer()
-                    .accept(new Observation<>(
-                            emptyView(),
-                            false,
-                            false,
-                            Optional.of(ServiceEnd.Kind.FAILED.because(refusal)),
-                            Capabilities.NONE,
-                            0,
-                            0));
+
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>
@@ -343,6 +346,9 @@ final class StartingReplica<S, C, R> {
     private Behavior<Command<S, C, R>> refuse(final String reason) {
         refusal = reason;
         resources.registration().status(false, refusal);
+        final Optional<ServiceEnd> ended = Optional.of(ServiceEnd.Kind.FAILED.because(refusal));
+        client.show(new Observation<>(emptyView(), false, false, ended, Capabilities.NONE, 0, 0));
+        client.flush();
         return early.unstash(behavior(), early.size(), message -> message);
     }
 

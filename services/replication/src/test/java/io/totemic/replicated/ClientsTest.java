@@ -14,7 +14,7 @@ final class ClientsTest {
 
     @Test
     void shouldKeepFewStatesWhileTheDisksAreFarBehindAndShowNoneTooEarly() {
-        final Clients<Long, Long> clients = new Clients<>(0L, Place.NONE);
+        final Clients<Long, Long> clients = new Clients<>(0L, Place.NONE, new ClientLine<>(news -> {}));
         clients.becomeDurable();
         for (long index = 1; index <= 10_000; index++) {
             clients.onApplied(index, new Place(1, index), 0, null, 0);

@@ -48,7 +48,7 @@ final class RepeatableMachineTest {
         }
     };
 
-    private final RepeatableMachine<String, String, String> machine = new RepeatableMachine<>(TEXT);
+    private final RepeatableMachine<String, String, String> machine = new RepeatableMachine<>(TEXT, true);
     private Remembered<String, String> state = machine.initialState();
     private long index;
 

@@ -40,11 +40,19 @@ final class ServiceProtocolsTest {
         assertThat(unhandled(service, protocol, handlers)).isEmpty();
     }
 
-    /** A replica that is starting tests for some messages only to postpone or drop them. */
+    /** A starting replica tests for some messages only to postpone them, and some are only for its client's actor. */
     @Test
     void shouldHandleAllButTheMessagesOfTheStartInARunningReplica() {
         assertThat(unhandled("replicated", "ReplicatedStateMachine$Command", "ReplicaActor Admission Audience Eraser"))
-                .containsExactlyInAnyOrder("FileRead", "FileDue", "NotJoined", "ForRepeater");
+                .containsExactlyInAnyOrder(
+                        "FileRead",
+                        "FileDue",
+                        "NotJoined",
+                        "ForClient",
+                        "Attach",
+                        "CallGrowing",
+                        "CallDestroy",
+                        "Close");
     }
 
     private static List<String> unhandled(final String service, final String protocol, final String handlers) {

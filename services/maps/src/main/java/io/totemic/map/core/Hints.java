@@ -10,7 +10,7 @@ package io.totemic.map.core;
  *
  * @param wantsFormer whether the result is to have the entry that was under the key of the first change
  * @param hasCanonicalKeys whether the writer has spelled all keys as this build does, which spares decoding them
- * @param spareTicks how many of the ticks of each lifetime were added because the next tick was near; see {@link Pace}
+ * @param spareTicks how many of the ticks of each lifetime were added because the next tick was near; see {@code Pace}
  * @param turn what the write means for the line at its key; null if nothing
  */
 public record Hints(boolean wantsFormer, boolean hasCanonicalKeys, int spareTicks, Turn turn) {

@@ -7,6 +7,8 @@ package io.totemic.map.core;
 import io.totemic.budget.core.Padding;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.core.Starts;
+import io.totemic.replicated.core.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +26,9 @@ import org.pcollections.TreePSet;
  * entry.
  *
  * <p>An entry that is to live for n ticks is removed by the tick n + 1 after the one in which it was written. Replicas
- * propose ticks at such a {@link Pace} that it lives for at least n periods.
+ * propose ticks at such a {@code Pace} that it lives for at least n periods.
  */
-public final class MapState {
+public final class MapState implements Timed {
 
     /** A map without entries, before the first tick. */
     public static final MapState EMPTY = new MapState(
@@ -145,12 +147,13 @@ public final class MapState {
         return bytes - (long) ENTRY_BYTES * entries.size();
     }
 
-    /** Number of ticks so far. */
+    @Override
     public long tick() {
         return tick;
     }
 
     /** Whether time will remove an entry. */
+    @Override
     public boolean isTimed() {
         return !endings.isEmpty();
     }
@@ -194,7 +197,8 @@ public final class MapState {
         return notes.claims();
     }
 
-    Starts starts() {
+    @Override
+    public Starts starts() {
         return notes.starts();
     }
 

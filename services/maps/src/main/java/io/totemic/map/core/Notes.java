@@ -6,6 +6,7 @@ package io.totemic.map.core;
 
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.core.Starts;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -250,10 +250,9 @@ public final class Replica {
 
     // Requests of clients.
 
-    /** Reserves numbers for so many requests, and returns the first. */
-    public long nextRequests(final int count) {
-        requests += count;
-        return requests - count + 1;
+    /** The number for a new request. */
+    public long nextRequest() {
+        return ++requests;
     }
 
     /** Requests wait from now until {@link #onGathered}; false if they do already. */

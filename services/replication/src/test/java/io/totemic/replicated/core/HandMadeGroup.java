@@ -81,14 +81,14 @@ final class HandMadeGroup {
         }
 
         long execute(final String command) {
-            final long request = core.nextRequests(1);
+            final long request = core.nextRequest();
             core.onExecute(request, command.getBytes(StandardCharsets.UTF_8), effects);
             settle();
             return request;
         }
 
         long read() {
-            final long request = core.nextRequests(1);
+            final long request = core.nextRequest();
             core.onReadOrdered(request, effects);
             settle();
             return request;

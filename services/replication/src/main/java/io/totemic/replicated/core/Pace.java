@@ -2,10 +2,10 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.map.core;
+package io.totemic.replicated.core;
 
 /**
- * When the next tick of a map is due on this node, by its monotonic clock. Ticks keep a fixed pace, so a tick that
+ * When the next tick of a state is due on this node, by its monotonic clock. Ticks keep a fixed pace, so a tick that
  * arrives late does not delay the next one.
  *
  * <p>No entry ends early. Suppose that this node sees a write during tick 7 at the time t. Then it proposes tick 9 at
@@ -31,14 +31,14 @@ public final class Pace {
     private long dueNs;
 
     /** For a state of whose past nothing is known. */
-    public Pace(final MapState state, final long nowNs) {
+    public Pace(final Timed state, final long nowNs) {
         tick = state.tick();
         starts = state.starts();
         dueNs = nowNs + PERIOD_NS;
     }
 
     /** The same replica shows a later state, and has served all the time. */
-    public void onState(final MapState state, final long nowNs) {
+    public void onState(final Timed state, final long nowNs) {
         final long passed = state.tick() - tick;
         if (passed < 0 || passed > Starts.TICKS_KEPT) {
             dueNs = nowNs + PERIOD_NS;

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.map.core;
+package io.totemic.replicated.core;
 
 import java.util.Map;
 import java.util.OptionalLong;
@@ -14,17 +14,17 @@ import org.pcollections.TreePMap;
  * @param count number of writes with a lifetime so far
  * @param lastByTick for each tick, the number of the last write whose lifetime is counted from it
  */
-record Starts(long count, TreePMap<Long, Long> lastByTick) {
+public record Starts(long count, TreePMap<Long, Long> lastByTick) {
     /** So many past ticks are known. */
     static final int TICKS_KEPT = 8;
 
-    static final Starts NONE = new Starts(0, TreePMap.empty());
+    public static final Starts NONE = new Starts(0, TreePMap.empty());
 
-    Starts plus(final long tick) {
+    public Starts plus(final long tick) {
         return new Starts(count + 1, lastByTick.plus(tick, count + 1));
     }
 
-    Starts at(final long tick) {
+    public Starts at(final long tick) {
         return new Starts(count, lastByTick.tailMap(tick - TICKS_KEPT));
     }
 

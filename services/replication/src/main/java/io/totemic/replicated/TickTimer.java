@@ -2,36 +2,33 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.map;
+package io.totemic.replicated;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.map.MapSignal.TickDue;
-import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.map.core.GuardInterval;
-import io.totemic.map.core.MapCommand;
-import io.totemic.map.core.MapResult;
-import io.totemic.map.core.MapState;
-import io.totemic.map.core.Pace;
 import io.totemic.protocol.RingId;
-import io.totemic.replicated.Observation;
-import io.totemic.replicated.Repeater;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.core.GuardInterval;
+import io.totemic.replicated.core.Pace;
+import io.totemic.replicated.core.Timed;
 import java.time.Duration;
-import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Proposes the ticks of a map when its {@link Pace} allows them. There are no ticks while nothing can end, or while the
- * map does not serve.
+ * Proposes the ticks of a {@link TimedMachine} when its {@link Pace} allows them. There are no ticks while nothing can
+ * end, or while the replica does not serve.
  */
-final class TickTimer<K, V> {
+@InternalApi
+public final class TickTimer<S, C, R> {
     /** The node whose tick was counted proposes the next one. The others wait a little longer. */
     private static final long FOR_OTHERS_NS = Pace.PERIOD_NS / 4;
 
-    private final TimerScheduler<Command<K, V>> timers;
+    /** Null if the machine has no use for ticks. */
+    private final TimedMachine<S, C, R> machine;
+
     private final SchedulerClock clock;
-    private final Repeater<MapState, MapCommand, MapResult, ?> replica;
+    private final ReplicaClient<S, C, R> replica;
     private final GuardInterval guard = new GuardInterval();
 
     /** Null while there are no ticks. */
@@ -46,28 +43,29 @@ final class TickTimer<K, V> {
     /** When the last wait for a tick ended, which is no part of a round trip. */
     private long releasedNs;
 
-    TickTimer(
-            final TimerScheduler<Command<K, V>> timers,
-            final SchedulerClock clock,
-            final Repeater<MapState, MapCommand, MapResult, ?> replica) {
-        this.timers = timers;
+    TickTimer(final SchedulerClock clock, final ReplicaClient<S, C, R> replica, final StateMachine<S, C, R> machine) {
+        this.machine = machine instanceof TimedMachine<S, C, R> timed ? timed : null;
         this.clock = clock;
         this.replica = replica;
         releasedNs = clock.nowNs();
     }
 
-    void onView(final View<MapState> view) {
-        final boolean isRunning = view.isServing() && view.state().isTimed();
+    void onView(final View<S> view) {
+        if (machine == null) {
+            return;
+        }
+        final Timed time = machine.timeOf(view.state());
+        final boolean isRunning = view.isServing() && time.isTimed();
         if (pace != null && !(isRunning && view.ring().equals(ring))) {
             stop();
         }
         if (isRunning && pace == null) {
             ring = view.ring();
-            pace = new Pace(view.state(), clock.nowNs());
+            pace = new Pace(time, clock.nowNs());
             await(0);
         } else if (isRunning) {
             final long before = pace.next();
-            pace.onState(view.state(), clock.nowNs());
+            pace.onState(time, clock.nowNs());
             if (pace.next() != before) {
                 if (isHolding()) {
                     withdraw();
@@ -80,7 +78,7 @@ final class TickTimer<K, V> {
     /** The last tick that this node has seen may be one that the others never had, so its successor is withdrawn. */
     void stop() {
         pace = null;
-        timers.cancel(TickTimer.class);
+
         if (proposal != null) {
             withdraw();
         }
@@ -101,12 +99,12 @@ final class TickTimer<K, V> {
 
     private void onReleased() {
         releasedNs = clock.nowNs();
-        replica.onReleased();
+        replica.sendSoon();
     }
 
     private void await(final long atLeastNs) {
         final long delayNs = pace.untilDueNs(clock.nowNs()) + (isFirst || isHolding() ? 0 : FOR_OTHERS_NS);
-        timers.startSingleTimer(TickTimer.class, new TickDue<>(), Duration.ofNanos(Math.max(atLeastNs, delayNs)));
+        replica.later(ReplicaClient.Task.TICK, Duration.ofNanos(Math.max(atLeastNs, delayNs)));
     }
 
     void onDue() {
@@ -120,7 +118,7 @@ final class TickTimer<K, V> {
      * The ticks to add to the lifetimes of a write that is sent next. A tick that is due goes before that write. So
      * does a tick that is due within the {@link GuardInterval}, and the write waits with it.
      */
-    int beforeTimedWrite() {
+    public int beforeTimedWrite() {
         if (pace == null) {
             return 0;
         }
@@ -132,11 +130,11 @@ final class TickTimer<K, V> {
     }
 
     /** Measures the round trip of a write that is sent next. Returns what is to be run at its answer. */
-    Runnable measure() {
+    public Runnable measure() {
         final Pace before = pace;
         final long sentNs = clock.nowNs();
         return () -> {
-            // Otherwise the write may have waited for the map to serve.
+            // Otherwise the write may have waited for the replica to serve.
             if (pace != null && pace.equals(before)) {
                 final long nowNs = clock.nowNs();
                 guard.onRoundTrip(Math.min(nowNs - sentNs, nowNs - releasedNs));
@@ -171,7 +169,7 @@ final class TickTimer<K, V> {
         next.command = replica.add(next);
     }
 
-    private final class Proposal implements Repeater.Request<MapState, MapCommand, MapResult> {
+    private final class Proposal implements Request<S, C, R> {
         private final long tick;
         private long command;
         private boolean isHeld;
@@ -187,8 +185,8 @@ final class TickTimer<K, V> {
         }
 
         @Override
-        public MapCommand command(final Observation<MapState> observation) {
-            return new MapCommand.Tick(tick);
+        public C command(final Observation<S> observation) {
+            return machine.tick(tick);
         }
 
         /** A node that refuses writes must still keep the time. */
@@ -198,7 +196,7 @@ final class TickTimer<K, V> {
         }
 
         @Override
-        public void answer(final Answer<MapResult> answer) {
+        public void answer(final Answer<R> answer) {
             if (!equals(proposal)) {
                 return;
             }
@@ -207,7 +205,7 @@ final class TickTimer<K, V> {
                 // Its patience is over.
                 onReleased();
             }
-            isFirst = answer instanceof Done<MapResult> done && done.result().equals(new MapResult.Ticked(true));
+            isFirst = answer instanceof Done<R> done && machine.hasCounted(done.result());
             await(pace.next() == tick ? FOR_OTHERS_NS : 0);
         }
     }

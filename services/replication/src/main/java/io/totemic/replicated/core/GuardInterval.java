@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.map.core;
+package io.totemic.replicated.core;
 
 /**
  * The time before a tick in which a write with a TTL is not sent, because the tick of another node could overtake it.

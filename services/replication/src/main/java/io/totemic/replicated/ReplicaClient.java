@@ -4,21 +4,18 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.SendCredit;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
-import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.RepeatableMachine.Numbered;
 import io.totemic.replicated.RepeatableMachine.Remembered;
 import io.totemic.replicated.RepeatableMachine.Result;
 import io.totemic.replicated.ReplicaSignal.CallExecute;
 import io.totemic.replicated.ReplicaSignal.CallInOrder;
 import io.totemic.replicated.ReplicaSignal.CallRead;
-import io.totemic.replicated.ReplicaSignal.Observe;
-import io.totemic.replicated.ReplicaSignal.OfNode;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
@@ -26,12 +23,12 @@ import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
-import io.totemic.replicated.ReplicatedStateMachine.View;
-import io.totemic.spi.ReplicaCommand;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,16 +43,15 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The pending commands of one node: has each of them executed once, in the order in which they were added. They go to
- * the replica as a {@link Series}. When one fails, the others of that series are awaited, and the next series begins
- * with the first command that is still open.
+ * The one way from a service to its replica: numbers, bounds, batches and repeats the calls of this node. Commands are
+ * executed in the order in which they were added. They go to the replica as a series. When one fails, the others of
+ * that series are awaited, and the next series begins with the first command that is still open.
  *
- * <p>Part of an actor, which passes each signal back to {@link #on}, and stops when the replica does.
- *
- * @param <M> messages of that actor
+ * <p>Part of the actor of the service, which passes each signal back to {@link #on}, and stops when the replica does.
+ * Source: {@code docs/decisions/0110-one-client-layer.md}.
  */
 @InternalApi
-public final class Repeater<S, C, R, M> {
+public final class ReplicaClient<S, C, R> {
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /** After so long without an answer, the credit of these commands goes to the other states of the node. */
@@ -64,119 +60,47 @@ public final class Repeater<S, C, R, M> {
     /** Also bounds the answers that all replicas remember for this node. */
     private static final int IN_FLIGHT_MAX = 4_096;
 
-    /** What a command and its answer need beside the sizes that the request states. */
-    private static final long COMMAND_BYTES = 128;
-
-    /** The numbers of two commands leave room for so many revisions of the first. */
-    private static final long REVISIONS_MAX = 1 << 16;
-
-    /** A command and its client. Called by the actor. */
-    public interface Request<S, C, R> {
-        /** The command to send now. */
-        C command(Observation<S> replica);
-
-        /** Called once. */
-        void answer(Answer<R> answer);
-
-        /** The size of the command, if that is known. */
-        default long bytes() {
-            return 0;
-        }
-
-        /** What else the command needs in this state, such as its result, which all replicas remember for a while. */
-        default long addedBytes(final S state) {
-            return 0;
-        }
-
-        /** Whether something else bounds the number and size of such requests, so that none must be refused. */
-        default boolean isAdmitted() {
-            return false;
-        }
-
-        /** Whether the command is not to be sent yet, and later ones wait for it; see {@link Repeater#onReleased}. */
-        default boolean isHeld() {
-            return false;
-        }
-
-        /** Whether the last command may turn out to need a revision, so that later ones must wait for it. */
-        default boolean isProvisional() {
-            return false;
-        }
-
-        /** Whether a provisional command with this result has changed nothing, and another one must replace it. */
-        default boolean needsRevision(final R result) {
-            return false;
-        }
-
-        /** For a command that is always the same. */
-        static <S, C, R> Request<S, C, R> of(final C command, final Consumer<Answer<R>> client) {
-            return new Request<>() {
-                @Override
-                public C command(final Observation<S> replica) {
-                    return command;
-                }
-
-                @Override
-                public void answer(final Answer<R> answer) {
-                    client.accept(answer);
-                }
-            };
-        }
-    }
-
-    /** What is replicated; see {@link ExactlyOnce#create}. */
-    public record Subject<S, C, R>(
-            TotemicNode node,
-            String group,
-            StateMachine<S, C, R> machine,
-            ReplicationSettings<S, C> settings,
-            PayloadCodec<R> results,
-            Duration patience,
-            Usage usage) {}
-
-    /** What the repeater needs to be passed. */
+    /** What the client needs to be passed. */
     public sealed interface Signal<S, R> {}
 
     private record Named<S, R>(Answer<Result<R>> answer) implements Signal<S, R> {}
 
-    private record Sent(long number, long creditBytes) {}
-
-    private record Answered<S, R>(Series series, List<Sent> sent, List<Batch.Answered<Result<R>>> answers)
+    /** {@code to} is another client if a supervisor has restarted the actor since. */
+    private record Told<S, R>(ReplicaClient<S, ?, R> to, ClientLine.News<Remembered<S, R>, Result<R>> news)
             implements Signal<S, R> {}
 
-    private record SendDue<S, R>() implements Signal<S, R> {}
-
-    private record Observed<S, R>(Observation<Remembered<S, R>> observation) implements Signal<S, R> {}
-
-    private record Resume<S, R>() implements Signal<S, R> {}
-
-    private record AnswerDue<S, R>(long answers) implements Signal<S, R> {}
+    private record Due<S, R>(Task task) implements Signal<S, R> {}
 
     private record PatienceDue<S, R>(Patience.Due due) implements Signal<S, R> {}
 
-    private final class Call {
-        private final Request<S, C, R> request;
-        private int revisions;
-        private boolean isInFlight;
-        private boolean mayBeExecuted;
-
-        private Call(final Request<S, C, R> request) {
-            this.request = request;
-        }
+    /** What the client and its parts do later. */
+    enum Task {
+        SEND,
+        RESUME,
+        CHECK_PROGRESS,
+        TICK,
+        DESTROY,
+        END_DRAINING,
+        STOP
     }
 
     /** An ordered read that must not overtake the calls up to this number. */
     private record HeldRead<S>(long after, BiConsumer<Answer<S>, BooleanSupplier> client) {}
 
-    private final Subject<S, C, R> subject;
-    private final TimerScheduler<M> timers;
-    private final Function<Signal<S, R>, M> wrap;
+    private final ReplicatedType<S, C, R> type;
+    private final NodeServices services;
+    private final BiConsumer<Task, Duration> later;
     private final Consumer<Signal<S, R>> toSelf;
     private final Consumer<Observation<S>> observer;
     private final ActorRef<Command<Remembered<S, R>, Numbered<C>, Result<R>>> replica;
-    private final Patience<M> patience;
+    private final Patience<?> patience;
+    private final TickTimer<S, C, R> ticks;
+    private final Closing closing;
     private final SendCredit credit;
-    private final TreeMap<Long, Call> calls = new TreeMap<>();
+    private final TreeMap<Long, PendingCommand<S, C, R>> calls = new TreeMap<>();
+    /** The credit of calls that were given up in flight, which returns with their answers. */
+    private final Map<Long, Long> creditOfAbandoned = new HashMap<>();
+
     private final Deque<HeldRead<S>> heldReads = new ArrayDeque<>();
     private Observation<S> latest;
     private Place name = Place.NONE;
@@ -184,50 +108,79 @@ public final class Repeater<S, C, R, M> {
     private Optional<ServiceEnd> ended = Optional.empty();
     private long lastNumber;
     private long bytes;
-    private Series series = new Series();
+    private long series;
     private long sentUpTo;
     private int inFlight;
     private long creditBytes;
-    private long answers;
-    private boolean isAnswerDue;
+    private boolean isCheckDue;
+    private boolean hasAnswersSinceCheck;
     private boolean isSendDue;
     private boolean isSeriesOver;
     private boolean hasProgressed;
 
     /** Spawns the replica, and tells {@code observer} of its changes. */
-    public Repeater(
+    public <M> ReplicaClient(
             final ActorContext<M> context,
             final TimerScheduler<M> timers,
             final Function<Signal<S, R>, M> wrap,
-            final Subject<S, C, R> subject,
+            final TotemicNode node,
+            final ReplicatedType<S, C, R> type,
             final Props props,
+            final Absences absences,
             final Consumer<Observation<S>> observer) {
-        this.subject = subject;
-        this.timers = timers;
-        this.wrap = wrap;
+        this.type = type;
         this.observer = observer;
+        services = node.services();
         final ActorRef<M> self = context.getSelf();
         toSelf = signal -> self.tell(wrap.apply(signal));
-        credit = subject.node.services().budget().newCredit(() -> toSelf.accept(new SendDue<>()));
-        final ReplicationSettings<S, C> settings = subject.settings;
+        later = (task, delay) -> timers.startSingleTimer(task, wrap.apply(new Due<>(task)), delay);
+        credit = services.budget().newCredit(() -> soon(Task.SEND));
         replica = context.spawn(
                 ReplicatedStateMachine.create(
-                        subject.node,
-                        subject.group,
-                        new RepeatableMachine<>(subject.machine),
-                        settings.with(
-                                RepeatableMachine.commands(settings.commands()),
-                                RepeatableMachine.states(
-                                        SerializedPayloads.tolerant(settings.states()),
-                                        SerializedPayloads.tolerant(subject.results))),
-                        subject.usage),
+                        node,
+                        type.group(),
+                        new RepeatableMachine<>(type.machine(), type.hasSessions()),
+                        type.onTheWire(),
+                        type.usage(),
+                        absences,
+                        news -> toSelf.accept(new Told<>(this, news))),
                 "replica",
                 props);
         context.watch(replica);
         patience = new Patience<>(
-                timers, subject.patience, due -> wrap.apply(new PatienceDue<>(due)), calls.navigableKeySet());
-        replica.tell(new Observe<>(observation -> toSelf.accept(new Observed<>(observation))));
-        requestName();
+                timers, type.timeout(), due -> wrap.apply(new PatienceDue<>(due)), calls.navigableKeySet());
+        ticks = new TickTimer<>(SchedulerClock.of(context.getSystem()), this, type.machine());
+        closing = new Closing(this, type.timeout(), () -> services.registry().onClosing(self.path()));
+        if (lacksName()) {
+            requestName();
+        }
+    }
+
+    public TickTimer<S, C, R> ticks() {
+        return ticks;
+    }
+
+    public Closing closing() {
+        return closing;
+    }
+
+    /** Has the task done after the messages that are in the mailbox now. Safe from any thread. */
+    void soon(final Task task) {
+        toSelf.accept(new Due<>(task));
+    }
+
+    void later(final Task task, final Duration delay) {
+        later.accept(task, delay);
+    }
+
+    /** Sends a message to the replica, after the commands that can be sent now. */
+    void tell(final ReplicaSignal<Remembered<S, R>, Numbered<C>, Result<R>> message) {
+        send();
+        replica.tell(message);
+    }
+
+    private boolean lacksName() {
+        return type.hasSessions() && name.equals(Place.NONE);
     }
 
     /** Requests a name that no client has had before, not even one of this node before its restart. */
@@ -246,7 +199,7 @@ public final class Repeater<S, C, R, M> {
                 && (calls.size() >= PendingCalls.CALLS_MAX || bytes >= PendingCalls.BYTES_MAX)) {
             request.answer(new TryAgain<>(PendingCalls.TOO_MANY));
         } else {
-            calls.put(lastNumber, new Call(request));
+            calls.put(lastNumber, new PendingCommand<>(request));
             bytes += request.bytes();
             patience.onCall();
             sendSoon();
@@ -254,16 +207,11 @@ public final class Repeater<S, C, R, M> {
         return lastNumber;
     }
 
-    /** A command is no longer {@linkplain Request#isHeld held}, or a held one was withdrawn. */
-    public void onReleased() {
-        sendSoon();
-    }
-
     /** Sends after the calls that are in the mailbox now. */
-    private void sendSoon() {
+    void sendSoon() {
         if (!isSendDue) {
             isSendDue = true;
-            toSelf.accept(new SendDue<>());
+            soon(Task.SEND);
         }
     }
 
@@ -329,17 +277,6 @@ public final class Repeater<S, C, R, M> {
                         isLatest)));
     }
 
-    /** Asks all replicas to erase their state. If the replica cannot ask, it tells {@code refusal} why. */
-    public void destroy(final Consumer<String> refusal) {
-        send();
-        replica.tell(new ReplicaSignal.Destroy<>(refusal));
-    }
-
-    /** Passes a command of the node on to the replica. */
-    public void tell(final ReplicaCommand command) {
-        replica.tell(new OfNode<>(command));
-    }
-
     /** Whether all commands are answered. */
     public boolean isIdle() {
         return calls.isEmpty();
@@ -349,9 +286,11 @@ public final class Repeater<S, C, R, M> {
     public void end(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
         credit.close();
+        ticks.stop();
         final String why = ended.orElseThrow().explanation();
         List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(why), new Unknown<>(why)));
         releaseReads();
+        closing.onEnded(ended.orElseThrow());
     }
 
     /** Why nothing is executed now. */
@@ -359,10 +298,8 @@ public final class Repeater<S, C, R, M> {
         if (lacksQuorum()) {
             return new NotQuorate<>();
         }
-        return new TryAgain<>(subject.node
-                .services()
-                .registry()
-                .reasonOf(subject.group)
+        return new TryAgain<>(services.registry()
+                .reasonOf(type.group())
                 .orElse("the ring or the disks have not kept up with the calls"));
     }
 
@@ -374,58 +311,52 @@ public final class Repeater<S, C, R, M> {
 
     /** Handles a signal. */
     public void on(final Signal<S, R> signal) {
-        if (signal instanceof Answered<S, R> answered) {
-            // Otherwise it is from before a supervisor restarted the actor.
-            if (answered.series.equals(series)) {
-                final long returned = answered.answers.stream()
-                        .mapToLong(each -> answered.sent.get(each.index()).creditBytes)
-                        .sum();
-                credit.giveBack(returned);
-                creditBytes -= returned;
-                answers++;
-                answered.answers.forEach(each -> onAnswer(answered.sent.get(each.index()).number, each.answer()));
-            }
-        } else if (signal instanceof SendDue<S, R>) {
-            isSendDue = false;
-        } else if (signal instanceof Observed<S, R> observed) {
-            onObserved(observed.observation);
+        if (signal instanceof Told<S, R> told && equals(told.to)) {
+            told.news.observation().ifPresent(this::onObserved);
+            onAnswers(told.news.answers());
         } else if (signal instanceof Named<S, R> named) {
             onNamed(named.answer);
-        } else if (signal instanceof AnswerDue<S, R> due) {
-            isAnswerDue = false;
-            if (due.answers == answers) {
-                credit.onStuck();
-            }
         } else if (signal instanceof PatienceDue<S, R> due) {
             onPatienceOver(patience.onDue(due.due));
-        } else {
-            resume();
+        } else if (signal instanceof Due<S, R> due) {
+            switch (due.task) {
+                case SEND -> isSendDue = false;
+                case RESUME -> resume();
+                case CHECK_PROGRESS -> checkProgress();
+                case TICK -> ticks.onDue();
+                case DESTROY -> closing.askToDestroy();
+                case END_DRAINING -> closing.onDrainingOver();
+                case STOP -> closing.onHandedOver();
+            }
         }
         send();
+    }
+
+    private void checkProgress() {
+        isCheckDue = false;
+        if (!hasAnswersSinceCheck) {
+            credit.onStuck();
+        }
     }
 
     private void onPatienceOver(final List<Long> numbers) {
         if (!numbers.isEmpty()) {
             final Answer<R> obstacle = obstacle();
-            final Answer<R> unknown =
-                    new Unknown<>("it was sent, but not confirmed within " + subject.patience.toMillis() + " ms");
+            final Answer<R> unknown = new Unknown<>(
+                    "it was sent, but not confirmed within " + type.timeout().toMillis() + " ms");
             numbers.forEach(number -> giveUp(number, obstacle, unknown));
         }
     }
 
     private void onObserved(final Observation<Remembered<S, R>> observation) {
-        final View<Remembered<S, R>> view = observation.view();
-        latest = new Observation<>(
-                new View<>(view.state().state(), view.place(), view.role(), view.ring(), view.self()),
-                observation.isLost(),
-                observation.isNew(),
-                observation.ended(),
-                observation.capabilities(),
-                observation.ownAbsences(),
-                observation.otherAbsences());
+        latest = observation.with(observation.view().state().state());
         patience.inVain(latest.isLost());
-        latest.ended().ifPresent(this::end);
+        if (ended.isEmpty()) {
+            ticks.onView(latest.view());
+        }
+        // A caller who hears of the end must find the service ended.
         observer.accept(latest);
+        latest.ended().ifPresent(this::end);
         resume();
     }
 
@@ -436,20 +367,16 @@ public final class Repeater<S, C, R, M> {
         } else if (answer instanceof Refused<Result<R>> refused) {
             end(ServiceEnd.Kind.FAILED.because(refused.reason()));
         } else {
-            resumeLater();
+            later(Task.RESUME, PAUSE);
         }
-    }
-
-    private void resumeLater() {
-        timers.startSingleTimer(Resume.class, wrap.apply(new Resume<>()), PAUSE);
     }
 
     private void resume() {
-        if (name.equals(Place.NONE) && !isNaming && isServing()) {
+        if (lacksName() && !isNaming && isServing()) {
             requestName();
         }
         if (isSeriesOver && inFlight == 0) {
-            series = new Series();
+            series++;
             sentUpTo = 0;
             isSeriesOver = false;
             hasProgressed = false;
@@ -461,7 +388,13 @@ public final class Repeater<S, C, R, M> {
     }
 
     /** Sends what can be sent, commands and ordered reads in the order of their calls. */
-    private void send() {
+    public void send() {
+        if (!type.hasSessions() && !isServing()) {
+            calls.keySet().stream()
+                    .filter(number -> !calls.get(number).mayBeExecuted())
+                    .toList()
+                    .forEach(this::withdraw);
+        }
         boolean lacksCredit;
         do {
             lacksCredit = !sendCommands(heldReads.isEmpty() ? lastNumber : heldReads.element().after);
@@ -469,93 +402,92 @@ public final class Repeater<S, C, R, M> {
         if (!lacksCredit) {
             credit.withdraw();
         }
-        if (!isAnswerDue && credit.isMuch(creditBytes)) {
-            isAnswerDue = true;
-            timers.startSingleTimer(AnswerDue.class, wrap.apply(new AnswerDue<>(answers)), STUCK_AFTER);
+        if (!isCheckDue && credit.isMuch(creditBytes)) {
+            isCheckDue = true;
+            hasAnswersSinceCheck = false;
+            later(Task.CHECK_PROGRESS, STUCK_AFTER);
         }
     }
 
     /** Returns false if a command waits for credit. */
     private boolean sendCommands(final long last) {
-        if (calls.isEmpty() || !isServing() || name.equals(Place.NONE)) {
+        if (calls.isEmpty() || !isServing() || lacksName()) {
             return true;
         }
         boolean hasCredit = true;
-        final long heardBelow = calls.firstKey() * REVISIONS_MAX;
-        final List<Sent> sent = new ArrayList<>();
-        final List<Numbered<C>> commands = new ArrayList<>();
-        for (final Map.Entry<Long, Call> next : calls.tailMap(sentUpTo, false).entrySet()) {
-            final Call call = next.getValue();
+        final long firstOpen = calls.firstKey();
+        final List<Map.Entry<Long, Numbered<C>>> commands = new ArrayList<>();
+        for (final var next : calls.tailMap(sentUpTo, false).entrySet()) {
+            final PendingCommand<S, C, R> call = next.getValue();
             if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last || call.request.isHeld()) {
                 break;
             }
-            final long wanted = COMMAND_BYTES
-                    + call.request.bytes()
-                    + call.request.addedBytes(latest.view().state());
-            hasCredit = credit.take(wanted);
+            final long wanted = call.bytesIn(latest.view().state());
+            hasCredit = takeCredit(wanted);
             if (!hasCredit) {
                 break;
             }
             sentUpTo = next.getKey();
             inFlight++;
-            call.isInFlight = true;
-            creditBytes += wanted;
-            sent.add(new Sent(sentUpTo, wanted));
-            commands.add(new Numbered<>(
-                    name,
-                    sentUpTo * REVISIONS_MAX + call.revisions,
-                    heardBelow,
-                    call.mayBeExecuted,
-                    call.request.command(latest)));
-            isSeriesOver = call.request.isProvisional();
+            call.bytesInFlight = wanted;
+            commands.add(Map.entry(next.getKey(), call.attempt(name, sentUpTo, firstOpen, latest)));
+            isSeriesOver = call.isProvisional();
         }
         if (!commands.isEmpty()) {
-            final Series current = series;
-            replica.tell(new CallInOrder<>(
-                    current, commands, answers -> toSelf.accept(new Answered<>(current, sent, answers))));
+            replica.tell(new CallInOrder<>(series, commands));
         }
         return hasCredit;
     }
 
-    private void onAnswer(final long number, final Answer<Result<R>> answer) {
+    /** Locks have a reserve of their own in the budget, and so never wait for the writes to maps. */
+    private boolean takeCredit(final long wanted) {
+        if (!type.hasSessions()) {
+            return true;
+        }
+        final boolean isTaken = credit.take(wanted);
+        creditBytes += isTaken ? wanted : 0;
+        return isTaken;
+    }
+
+    private void onAnswers(final List<ClientLine.Answered<Result<R>>> answers) {
+        long returned = 0;
+        for (final ClientLine.Answered<Result<R>> answered : answers) {
+            final PendingCommand<S, C, R> call = calls.get(answered.call());
+            returned += call == null ? creditOfAbandoned.remove(answered.call()) : call.bytesInFlight;
+            onAnswer(answered.call(), call, answered.answer());
+        }
+        if (returned > 0 && type.hasSessions()) {
+            credit.giveBack(returned);
+            creditBytes -= returned;
+            hasAnswersSinceCheck = true;
+        }
+    }
+
+    private void onAnswer(final long number, final PendingCommand<S, C, R> call, final Answer<Result<R>> answer) {
         inFlight--;
-        isSeriesOver |= !Series.isFinal(answer);
-        hasProgressed |= Series.isFinal(answer);
-        final Call call = calls.get(number);
+        isSeriesOver |= !ClientLine.isFinal(answer);
+        hasProgressed |= ClientLine.isFinal(answer);
         if (call != null) {
-            call.isInFlight = false;
-            call.mayBeExecuted |= answer instanceof Unknown<?>;
-            if (answer instanceof Done<Result<R>> done) {
-                onDone(number, call, done);
-            } else if (answer instanceof Refused<?> refused) {
-                giveUp(number, refusalOf(answer), new Unknown<>(refused.reason()));
+            call.onAnswer(answer).ifPresent(last -> finish(number, last));
+            if (answer instanceof Unknown<?> && !type.hasSessions()) {
+                finish(number, refusalOf(answer));
             }
         }
         if (hasProgressed) {
             resume();
         } else if (inFlight == 0) {
-            resumeLater();
-        }
-    }
-
-    private void onDone(final long number, final Call call, final Done<Result<R>> done) {
-        if (!done.result().isKnown()) {
-            finish(number, new Unknown<>());
-        } else if (!call.request.isProvisional()
-                || !call.request.needsRevision(done.result().answer())) {
-            finish(number, new Done<>(done.result().answer(), done.place()));
-        } else if (++call.revisions < REVISIONS_MAX) {
-            call.mayBeExecuted = false;
-        } else {
-            finish(number, new TryAgain<>("others keep changing what it depends on"));
+            later(Task.RESUME, PAUSE);
         }
     }
 
     private void giveUp(final long number, final Answer<R> ifNotExecuted, final Answer<R> otherwise) {
-        final Call call = calls.get(number);
+        final PendingCommand<S, C, R> call = calls.get(number);
         // The client of an earlier command may have withdrawn this one.
         if (call != null) {
-            finish(number, call.mayBeExecuted || call.isInFlight ? otherwise : ifNotExecuted);
+            if (call.bytesInFlight > 0) {
+                creditOfAbandoned.put(number, call.bytesInFlight);
+            }
+            finish(number, call.mayBeExecuted() ? otherwise : ifNotExecuted);
         }
     }
 

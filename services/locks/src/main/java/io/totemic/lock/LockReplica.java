@@ -1,0 +1,128 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.TotemicNode;
+import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.Absences;
+import io.totemic.replicated.Observation;
+import io.totemic.replicated.ReplicaClient;
+import io.totemic.replicated.ReplicatedStateMachine.Done;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.Request;
+import io.totemic.replicated.Role;
+import io.totemic.replicated.StateMachine;
+import io.totemic.replicated.Usage;
+import io.totemic.replicated.core.NewLife;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * The replica of a lock or of a table, and the watch over what its views are worth. Part of their actor, which passes
+ * each signal back to {@link #on}.
+ */
+final class LockReplica<S, C, R> {
+    /** How long a node that leaves waits until another node knows the queues. If none does, no lock is lost. */
+    private static final Duration HAND_OVER = Duration.ofSeconds(2);
+
+    sealed interface Signal<S, R> {}
+
+    private record ForClient<S, R>(ReplicaClient.Signal<S, R> signal) implements Signal<S, R> {}
+
+    private record ForWatch<S, R>(RingWatch.Signal signal) implements Signal<S, R> {}
+
+    private record StoodAside<S, R>() implements Signal<S, R> {}
+
+    final ReplicaClient<S, C, R> client;
+    final RingWatch<?> watch;
+    final Absences absences;
+    private final Runnable onNews;
+    private Observation<S> observed;
+    private View<S> view;
+
+    /** The commands have no timeout, since each owner has its own. */
+    static <S, C, R> ReplicatedType<S, C, R> typeOf(
+            final String group, final StateMachine<S, C, R> machine, final ReplicationSettings<S, C> codecs) {
+        final var settings = codecs.withNewLife(NewLife.WHEN_QUORATE).withHandOver(HAND_OVER);
+        return new ReplicatedType<>(
+                group, machine, settings, Optional.empty(), ChronoUnit.FOREVER.getDuration(), Usage.GENERAL);
+    }
+
+    /** {@code onNews} runs when the view or its worth may have changed. */
+    <M> LockReplica(
+            final ActorContext<M> context,
+            final TimerScheduler<M> timers,
+            final Function<Signal<S, R>, M> wrap,
+            final TotemicNode node,
+            final ReplicatedType<S, C, R> type,
+            final Duration takeoverDelay,
+            final Runnable onNews) {
+        this.onNews = onNews;
+        final ActorRef<M> self = context.getSelf();
+        final Function<RingWatch.Signal, M> forWatch = wrap.compose(ForWatch::new);
+        watch = new RingWatch<>(node, takeoverDelay, timers, forWatch);
+        absences = new Absences(() -> self.tell(wrap.apply(new StoodAside<>())));
+        final var props = DispatcherSelector.sameAsParent();
+        client = new ReplicaClient<>(
+                context, timers, wrap.compose(ForClient::new), node, type, props, absences, this::onObserved);
+        node.quorum()
+                .subscribe(context.messageAdapter(
+                        VoteQuorum.VerdictChanged.class,
+                        verdict -> forWatch.apply(new RingWatch.VerdictReceived(verdict))));
+    }
+
+    void on(final Signal<S, R> signal) {
+        if (signal instanceof ForClient<S, R> wrapped) {
+            client.on(wrapped.signal);
+        } else if (signal instanceof ForWatch<S, R> wrapped) {
+            watch.on(wrapped.signal);
+            onNews.run();
+        } else if (signal instanceof StoodAside<S, R>) {
+            watch.onOwnReplicaAside();
+            observed().ifPresent(this::onObserved);
+        }
+    }
+
+    private void onObserved(final Observation<S> observation) {
+        observed = observation;
+        view = absences.viewOf(observation);
+        if (absences.takeOther(observation)) {
+            watch.onReplicaAside();
+        }
+        watch.onView(view);
+        onNews.run();
+    }
+
+    Optional<Observation<S>> observed() {
+        return Optional.ofNullable(observed);
+    }
+
+    /** Null until something was observed. */
+    View<S> view() {
+        return view;
+    }
+
+    /** The role of the view, unless votequorum already knows that its ring has ended. */
+    Role role() {
+        return view.isServing() && !watch.isSameRing() ? Role.SUSPENDED : view.role();
+    }
+
+    /** The result is null if the change may not have been made. A replica that has ended is not asked. */
+    void ask(final C change, final Consumer<R> onResult) {
+        if (observed.ended().isEmpty()) {
+            client.add(new Request.Fixed<>(
+                    change, 0, true, answer -> onResult.accept(answer instanceof Done<R> done ? done.result() : null)));
+        }
+    }
+}

@@ -1,0 +1,86 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated;
+
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.replicated.ReplicaSignal.CallRead;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.ReplicatedStateMachine.Unknown;
+import io.totemic.spi.NodeServices;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * What the facade of a replicated type calls. CONTRIBUTING.md has an example. Safe from any thread. Every future
+ * completes with an {@link Answer}, on a thread that may block.
+ */
+@InternalApi
+public final class ReplicatedService<S, C, R> {
+    private final ActorRef<Command<S, C, R>> actor;
+    private final PendingCalls calls = new PendingCalls();
+    private final Runnable onClose;
+
+    /** Starts the replica of this node, which is not ready until that replica serves. */
+    public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type) {
+        final NodeServices services = node.services();
+        onClose = services.registry().expect(type.group());
+        actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
+        calls.callBackOn(services.callbacks());
+        calls.shareMemory(services.budget().calls());
+        calls.connect(actor, new ReplicaSignal.Attach<>(calls), RepeatingActor.STOPPED);
+    }
+
+    /**
+     * Has the command executed once, after the earlier commands of this node.
+     *
+     * @param growthBytes by how much the state may grow; the answer is {@code TryAgain} if the budget lacks that room
+     */
+    public CompletionStage<Answer<R>> execute(final C command, final long growthBytes) {
+        Objects.requireNonNull(command, "command");
+        return call(growthBytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, growthBytes, client));
+    }
+
+    /** A linearizable read, which follows the earlier commands of this node. It is not repeated. */
+    public CompletionStage<Answer<S>> read() {
+        return call(0, (interest, client) -> new CallRead<>(true, (answer, isLatest) -> client.accept(answer)));
+    }
+
+    /** Erases the state on all nodes. */
+    public CompletionStage<Answer<Void>> destroy() {
+        return call(0, ReplicaSignal.CallDestroy::new);
+    }
+
+    /** Completes when other nodes have the state, and the replica has stopped. */
+    public CompletionStage<Done> close() {
+        if (calls.refuse(RepeatingActor.STOPPED)) {
+            onClose.run();
+            actor.tell(new ReplicaSignal.Close<>());
+        }
+        return calls.whenStopped();
+    }
+
+    private <T> CompletionStage<Answer<T>> call(
+            final long bytes, final BiFunction<Future<?>, Consumer<Answer<T>>, Command<S, C, R>> message) {
+        return calls.<Answer<T>>call(
+                bytes,
+                (cause, explanation) -> switch (cause) {
+                    case FULL -> new TryAgain<>(explanation);
+                    case ENDED -> new Refused<>(explanation);
+                    case INTERRUPTED -> new Unknown<>(explanation);
+                },
+                call -> actor.tell(message.apply(call.reply(), answer -> call.answer(() -> answer))));
+    }
+}
