@@ -82,6 +82,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     /** Pekko's timers accept no more than 248 days. */
     private static final Duration PATIENCE_MAX = Duration.ofDays(200);
 
+    private static final String NOT_IN_FORCE = "the lock table is not in force yet";
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     /** A request, either of an actor or of a caller. */
@@ -135,7 +136,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         this.node = node;
         requests.onAgreeing();
         room = new TableRoom(node.services().budget(), LockTable.GROUP_PREFIX + name);
-        readiness = node.services().registry().delay(LockTable.GROUP_PREFIX + name, whyNotReady());
+        readiness = node.services().registry().delay(LockTable.GROUP_PREFIX + name, NOT_IN_FORCE);
         holders = new Holders(context, node, new Leaving(), Receipt::new);
         final var codecs = ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES);
         final var type = LockReplica.typeOf(LockTable.GROUP_PREFIX + name, new LockTableMachine(), codecs);
@@ -418,7 +419,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private String whyNotReady() {
         return isOpening || watch.standing() == RingWatch.Standing.IN_FORCE
                 ? ""
-                : watch.delayOfLease().orElse("the lock table is not in force yet");
+                : watch.delayOfLease().orElse(NOT_IN_FORCE);
     }
 
     private void onAnswered(final Answered answered) {
