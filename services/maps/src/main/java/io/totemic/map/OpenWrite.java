@@ -4,9 +4,9 @@
  */
 package io.totemic.map;
 
-import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.ExplicitLifetime;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
@@ -22,13 +22,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
-/**
- * A write of this node that has not been answered yet.
- *
- * <p>An entry keeps the spelling of its key, and a new one gets the spelling that the oldest build of the ring looks
- * for. If a change relies on which spellings are stored, checks of that follow the changes as guards. A write whose
- * guard fails has changed nothing, and is revised. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
- */
+/** A write of this node that has no answer yet. If a guard of {@link OtherSpellings} fails, the write is revised. */
 final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     private final EncodedWrites writes;
     private final Hints hints;
@@ -68,82 +62,19 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             Change change = writes.changes().get(i);
             if (!key.isPlainIn(state)) {
                 final int before = guards.size();
-                change = underStoredKey(change, key, replica, guards);
+                change = OtherSpellings.underStoredKey(writes, change, key, replica, guards);
                 if (guards.size() > before && state.entries().containsKey(change.key())) {
                     found.set(i);
                 }
             } else if (key.isExact() && change.action() == Change.Action.REMOVE) {
-                removeSuperseded(key.bytes(), state, guards);
+                OtherSpellings.removeSuperseded(key.bytes(), state, guards);
             }
             areCanonical &= !key.isExact() && change.key().equals(key.bytes());
             change = change.withSpareTicks(hints.spareTicks());
-            changes.add(keepsLifetimes ? change : state.withExplicitLifetime(change));
+            changes.add(keepsLifetimes ? change : ExplicitLifetime.of(change, state));
         }
         hadGuards |= changes.addAll(guards);
         return new MapCommand.Write(changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical));
-    }
-
-    /** Otherwise an earlier entry of the key would count again when its latest one is removed. */
-    private static void removeSuperseded(final Bytes removed, final MapState state, final List<Change> guards) {
-        final Bytes canonical = state.spellings().canonicalOf(removed);
-        if (state.spellings().duplicated().contains(canonical)) {
-            final List<Bytes> stored = new EncodedKey(canonical, null, null, false).storedIn(state);
-            if (stored.get(0).equals(removed)) {
-                stored.stream()
-                        .skip(1)
-                        .forEach(each ->
-                                guards.add(removal(each).ifStill(state.entries().get(each))));
-            }
-        }
-    }
-
-    private Change underStoredKey(
-            final Change change, final EncodedKey key, final Observation<MapState> replica, final List<Change> guards) {
-        final MapState state = replica.view().state();
-        final Bytes created = key.createdOn(replica.capabilities());
-        final List<Bytes> stored = key.storedIn(state);
-        if (stored.isEmpty()) {
-            if (!replica.capabilities().has(Capability.FIXED_KEYS) && !created.equals(key.bytes())) {
-                // An older build with other settings may be creating the entry under the canonical bytes.
-                guards.add(check(key.bytes(), null));
-            }
-            return change.withKey(created);
-        }
-        final boolean isRemoval = change.action() == Change.Action.REMOVE;
-        final boolean namesEntry =
-                isRemoval && writes.hasChosenVersions() && change.condition().version() != null;
-        final Bytes target = namesEntry ? namedAmong(stored, change, state) : stored.get(0);
-        // The version of the target is not guarded, or the write could lose to its other writers for ever.
-        stored.stream()
-                .filter(each -> !each.equals(target))
-                .forEach(each -> guards.add(check(each, state.entries().get(each))));
-        if (stored.size() > 1 || !target.equals(created)) {
-            // If the entry is removed meanwhile, another node may create it under the other bytes.
-            guards.add(Change.of(target, Condition.PRESENT, Change.Action.CHECK, null));
-        }
-        if (isRemoval && !namesEntry) {
-            stored.stream().filter(each -> !each.equals(target)).forEach(each -> guards.add(removal(each)));
-        }
-        return change.withKey(target);
-    }
-
-    /** The entry with the version that the change names, or else the latest one. */
-    private static Bytes namedAmong(final List<Bytes> stored, final Change change, final MapState state) {
-        return stored.stream()
-                .filter(each -> state.entries()
-                        .get(each)
-                        .version()
-                        .equals(change.condition().version()))
-                .findFirst()
-                .orElse(stored.get(0));
-    }
-
-    private static Change removal(final Bytes key) {
-        return Change.of(key, Condition.ANY, Change.Action.REMOVE, null);
-    }
-
-    private static Change check(final Bytes key, final Stored current) {
-        return Change.of(key, Condition.ANY, Change.Action.CHECK, null).ifStill(current);
     }
 
     @Override

@@ -299,25 +299,6 @@ public final class MapState implements Timed {
         return stored.endsAtTick() != Stored.NEVER;
     }
 
-    /** The change for replicas that cannot keep a lifetime: with the time that the entry has left, rounded up. */
-    public Change withExplicitLifetime(final Change change) {
-        if (change.action() != Change.Action.PUT_KEEPING_LIFETIME) {
-            return change;
-        }
-        final Stored before = entries.get(change.key());
-        long ticks = change.ticks();
-        if (before != null) {
-            ticks = isTimed(before) ? Math.max(1, before.endsAtTick() - tick - 1) : Change.FOR_EVER;
-        }
-        return new Change(
-                change.key(),
-                change.condition(),
-                Change.Action.PUT,
-                change.value(),
-                ticks,
-                before == null ? change.isOwned() : before.owner() != null);
-    }
-
     /** Counts a tick, and removes the entries that end with it. */
     public Outcome tick(final MapCommand.Tick next) {
         if (next.number() != tick + 1) {

@@ -225,8 +225,8 @@ final class MapStateTest {
                         .state()
                         .entries())
                 .containsValue(new Stored(bytes("2"), version, 9, ONE));
-        assertThat(before.withExplicitLifetime(keeping))
+        assertThat(ExplicitLifetime.of(keeping, before))
                 .isEqualTo(new Change(bytes("a"), Condition.ANY, Change.Action.PUT, bytes("2"), 4, true));
-        assertThat(MapState.EMPTY.withExplicitLifetime(keeping).ticks()).isEqualTo(100);
+        assertThat(ExplicitLifetime.of(keeping, MapState.EMPTY).ticks()).isEqualTo(100);
     }
 }
