@@ -148,7 +148,8 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
     }
 
     private Samples compare(final Part part, final Section section) throws IOException, InterruptedException {
-        final Samples samples = Samples.take(section.entrants(), rounds, file(part, ".tsv"), report());
+        final Samples samples =
+                Samples.take(section.entrants(), rounds, Files.newBufferedWriter(file(part, ".tsv")), report());
         final String table = section.table().apply(samples).toString();
         Files.writeString(file(part, ".md"), table);
         System.out.println("\n" + table);

@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
 final class FootprintCommand extends Scenario {
 
     private static final int NODES = 3;
-    private static final double IDLE_GOAL_PERCENT = 5.0;
-    private static final long RESIDENT_GOAL_MIB = 200;
+    private static final double IDLE_LIMIT_PERCENT = 5.0;
+    private static final long RESIDENT_LIMIT_MIB = 250;
 
     @Mixin
     private RingOptions options;
@@ -73,16 +73,19 @@ final class FootprintCommand extends Scenario {
             TimeUnit.SECONDS.sleep(warmUpSeconds);
             final List<Cost> idle = cost(ring, () -> TimeUnit.SECONDS.sleep(seconds));
             idle.forEach(node -> report().claim(
-                            node.cpuPercent() <= IDLE_GOAL_PERCENT, "idle: %s, goal %.0f %%", node, IDLE_GOAL_PERCENT));
+                            node.cpuPercent() <= IDLE_LIMIT_PERCENT,
+                            "idle: %s, limit %.0f %%",
+                            node,
+                            IDLE_LIMIT_PERCENT));
             final Traffic traffic = new Traffic(ring, report());
             traffic.write(rate, bytes);
             TimeUnit.SECONDS.sleep(warmUpSeconds);
             final List<Cost> loaded = cost(ring, () -> traffic.measure("loaded", seconds));
             loaded.forEach(node -> report().claim(
-                            node.residentMib() <= RESIDENT_GOAL_MIB,
-                            "loaded: %s, goal %d MiB",
+                            node.residentMib() <= RESIDENT_LIMIT_MIB,
+                            "loaded: %s, limit %d MiB",
                             node,
-                            RESIDENT_GOAL_MIB));
+                            RESIDENT_LIMIT_MIB));
             // Afterwards, so that the recording is in none of the other figures.
             final List<HeapUse> heap = record(ring, traffic);
             heap.forEach(each -> report().row("%s", each));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "compare",
         description =
                 "Throughput and latency of Totemic, Corosync and JGroups: rings of three nodes in network namespaces,"
-                        + " all up at once, measured in turn. Needs root.")
+                        + " which take turns as in bench all. Needs root.")
 public final class CompareCommand extends Scenario {
 
     private static final List<Integer> FULL_SIZES = List.of(64, 256, 1024, 4096, 16_384, 65_536);

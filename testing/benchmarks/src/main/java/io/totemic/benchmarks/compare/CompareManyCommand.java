@@ -27,6 +27,9 @@ import picocli.CommandLine.Option;
 public final class CompareManyCommand extends Scenario {
     private static final List<String> DEFAULT_TIMERS = List.of("token: 3000", "token_coefficient: 650");
     private static final long GAP_WITH_SILENCE_MS = 1_500;
+    /** Daemons that share cores wait for one at each hop of the token, which the change of the ring needs often. */
+    private static final long GAP_ON_SHARED_CORES_MS = 4_000;
+
     private static final int PROBE_INTERVAL_US = 50_000;
 
     @Option(names = "--nodes", defaultValue = "16", description = "By default ${DEFAULT-VALUE}.")
@@ -81,10 +84,12 @@ public final class CompareManyCommand extends Scenario {
         try (RingUnderTest ring = ring(Contender.TOTEMIC_CPG)) {
             warmUp(ring);
             report().claim(idle(ring, idleS) == 0, "the idle ring has not changed in %d s", idleS);
+            final boolean hasCores = Runtime.getRuntime().availableProcessors() >= nodes;
+            final long limitMs = hasCores ? GAP_WITH_SILENCE_MS : GAP_ON_SHARED_CORES_MS;
             report().claim(
-                            cut(ring, 4).stream().allMatch(gapMs -> gapMs <= GAP_WITH_SILENCE_MS),
+                            cut(ring, 4).stream().allMatch(gapMs -> gapMs <= limitMs),
                             "each cut host has stopped delivery for at most %d ms",
-                            GAP_WITH_SILENCE_MS);
+                            limitMs);
         }
         if (!isWithoutCorosync) {
             try (RingUnderTest ring = ring(Contender.COROSYNC_KNET)) {

@@ -5,20 +5,23 @@
 package io.totemic.benchmarks.compare;
 
 import io.totemic.benchmarks.compare.RunResult.Planned;
+import io.totemic.benchmarks.turns.Network;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Timing;
 import io.totemic.systemtests.harness.Report;
 import io.totemic.systemtests.harness.ScenarioFailure;
+import java.io.IOException;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Brings up all rings of a setting at once, warms them up, and makes the runs in turn. */
+/** The turns of the groups in {@code bench all}, for runs of the caller's choice. A later call can resume them. */
 final class Comparison {
 
     private final LabOptions options;
@@ -35,7 +38,7 @@ final class Comparison {
         this.report = report;
     }
 
-    /** All runs in their order: by setting, then round by round and case by case, the contenders in turn. */
+    /** All runs, sorted by setting, round and case. */
     static List<Planned> plan(
             final List<Setting> settings,
             final int rounds,
@@ -64,7 +67,7 @@ final class Comparison {
     }
 
     /** Makes what remains of the plan, and claims that all was measured, and one order in Totemic. */
-    List<RunResult> run(final List<Planned> plan) throws InterruptedException {
+    List<RunResult> run(final List<Planned> plan) throws IOException, InterruptedException {
         final ResultFile file = new ResultFile(options.results());
         file.read().stream().filter(result -> plan.contains(result.planned())).forEach(results::add);
         final List<Planned> remaining = remaining(plan, results);
@@ -85,86 +88,25 @@ final class Comparison {
     }
 
     private void runSetting(final Setting setting, final List<Planned> runs, final ResultFile file)
-            throws InterruptedException {
-        final Map<Contender, RingUnderTest> rings = new EnumMap<>(Contender.class);
-        try {
-            for (final Contender contender :
-                    runs.stream().map(Planned::contender).collect(Collectors.toCollection(LinkedHashSet::new))) {
-                attempt(contender, rings, () -> {
-                    final RingUnderTest ring = new RingUnderTest(contender, setting, options.ringOptions(), lines);
-                    rings.put(contender, ring);
-                    report.say("%s: %s is up", setting, contender.label());
-                });
-            }
-            for (final RingUnderTest ring : List.copyOf(rings.values())) {
-                attempt(ring.contender(), rings, () -> warmUp(ring, runs));
-            }
-            for (final Planned run : runs) {
-                final RingUnderTest ring = rings.get(run.contender());
-                if (ring != null) {
-                    attempt(run.contender(), rings, () -> make(run, ring, file));
-                }
-            }
-        } finally {
-            rings.values().forEach(RingUnderTest::close);
+            throws IOException, InterruptedException {
+        final List<MeasuredCase> cases =
+                runs.stream().map(Planned::measured).distinct().toList();
+        final Timing timing = new Timing(options.warmUpSeconds(), seconds);
+        final var plan = new GroupEntrant.Plan(Network.DIRECT, setting, cases, false, timing, report);
+        final List<GroupEntrant> entrants = new ArrayList<>();
+        for (final Contender each :
+                runs.stream().map(Planned::contender).distinct().toList()) {
+            final GroupEntrant entrant = new GroupEntrant(
+                    each.label(), each, plan, hosts -> each.cluster(hosts, setting, options.ringOptions(), lines));
+            entrants.add(entrant.making(runs::contains, result -> {
+                results.add(result);
+                file.append(result);
+            }));
         }
-    }
-
-    /** Something that may fail. */
-    @FunctionalInterface
-    private interface Step {
-        void run() throws InterruptedException;
-    }
-
-    /** Continues without a ring that fails: the others are worth measuring. */
-    private void attempt(final Contender contender, final Map<Contender, RingUnderTest> rings, final Step step)
-            throws InterruptedException {
         try {
-            step.run();
+            Samples.take(entrants, runs.get(runs.size() - 1).round(), Writer.nullWriter(), report);
         } catch (final ScenarioFailure failure) {
-            report.say("%s is not measured any further in this setting: %s", contender.label(), failure.getMessage());
-            final RingUnderTest ring = rings.remove(contender);
-            if (ring != null) {
-                ring.close();
-            }
+            report.say("%s is not measured any further: %s", setting, failure.getMessage());
         }
-    }
-
-    private void make(final Planned run, final RingUnderTest ring, final ResultFile file) throws InterruptedException {
-        ring.settle();
-        final RunResult result = new Measurement(ring, seconds, false).run(run);
-        results.add(result);
-        file.append(result);
-        report.say(
-                "%s, round %d, %s, %s: %.0f messages/s, p50 %.0f us, p99 %.0f us %s",
-                run.setting(),
-                run.round(),
-                run.measured(),
-                result.system(),
-                result.messagesPerSecond(),
-                result.due().p50(),
-                result.due().p99(),
-                result.note());
-    }
-
-    /** Load of every case, so long in all that a JVM has compiled what it will run. */
-    private void warmUp(final RingUnderTest ring, final List<Planned> runs) throws InterruptedException {
-        final Set<MeasuredCase> cases = runs.stream()
-                .filter(run -> run.contender() == ring.contender())
-                .map(Planned::measured)
-                .map(measured -> measured.kind().isLatency()
-                        ? measured
-                        : new MeasuredCase(
-                                measured.kind(),
-                                measured.bytes(),
-                                ring.setting().nodes()))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
-        final double wanted = ring.contender().isJvm() ? options.warmUpSeconds() : Math.min(1, options.warmUpSeconds());
-        final long beganNs = System.nanoTime();
-        do {
-            for (final MeasuredCase measured : cases) {
-                new Measurement(ring, Math.max(0.5, wanted / cases.size()), false).run(measured);
-            }
-        } while ((System.nanoTime() - beganNs) / 1e9 < wanted);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks.compare;
 
+import io.totemic.benchmarks.compare.RunResult.Planned;
 import io.totemic.benchmarks.harness.Median;
 import io.totemic.benchmarks.turns.Entrant;
 import io.totemic.benchmarks.turns.Network;
@@ -16,7 +17,9 @@ import io.totemic.systemtests.harness.Report;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A group on three nodes. Between their turns JVMs are frozen, and Corosync, which needs no warm-up, is ended. */
 final class GroupEntrant implements Entrant {
@@ -29,7 +32,13 @@ final class GroupEntrant implements Entrant {
     private static final int IDLE_CASES = 4;
 
     /** What all entrants of a section do. */
-    record Plan(Network network, List<MeasuredCase> cases, boolean hasIdleTime, Timing timing, Report report) {}
+    record Plan(
+            Network network,
+            Setting setting,
+            List<MeasuredCase> cases,
+            boolean hasIdleTime,
+            Timing timing,
+            Report report) {}
 
     private final String name;
     private final Contender kind;
@@ -37,12 +46,22 @@ final class GroupEntrant implements Entrant {
     private final Plan plan;
     private RingUnderTest ring;
     private double startS;
+    private int round;
+    private Predicate<Planned> isDue = run -> true;
+    private Consumer<RunResult> results = result -> {};
 
     GroupEntrant(final String name, final Contender kind, final Plan plan, final Function<Hosts, Cluster> nodes) {
         this.name = name;
         this.kind = kind;
         this.plan = plan;
         this.nodes = nodes;
+    }
+
+    /** Makes only the runs that are due, and passes on their whole results. */
+    GroupEntrant making(final Predicate<Planned> due, final Consumer<RunResult> made) {
+        isDue = due;
+        results = made;
+        return this;
     }
 
     static String p50(final MeasuredCase measured) {
@@ -70,20 +89,28 @@ final class GroupEntrant implements Entrant {
 
     private void measureAll() throws InterruptedException {
         for (final MeasuredCase measured : plan.cases) {
-            measure(measured);
+            measurement().run(measured);
         }
     }
 
     private void start() throws IOException, InterruptedException {
-        final Namespaces hosts = plan.network.open(name);
+        final Namespaces hosts = plan.network.open(name, plan.setting.mtuBytes());
         final Cluster cluster = nodes.apply(hosts);
         final long beganNs = System.nanoTime();
-        ring = new RingUnderTest(kind, SETTING, hosts, cluster);
+        ring = new RingUnderTest(kind, plan.setting, hosts, cluster);
         startS = (System.nanoTime() - beganNs) / 1e9;
     }
 
     @Override
     public void takeTurn(final BiConsumer<String, Double> figures) throws IOException, InterruptedException {
+        round++;
+        final List<Planned> runs = plan.cases.stream()
+                .map(measured -> new Planned(plan.setting, round, measured, kind))
+                .filter(isDue)
+                .toList();
+        if (runs.isEmpty()) {
+            return;
+        }
         if (kind.isJvm()) {
             ring.setFrozen(false);
             ring.settle();
@@ -92,9 +119,11 @@ final class GroupEntrant implements Entrant {
             start();
         }
         figures.accept(START_S, startS);
-        for (final MeasuredCase measured : plan.cases) {
+        for (final Planned run : runs) {
             ring.settle();
-            record(measured, measure(measured), figures);
+            final RunResult result = measurement().run(run);
+            results.accept(result);
+            record(run.measured(), result, figures);
         }
         if (plan.hasIdleTime) {
             measureIdle(figures);
@@ -106,8 +135,8 @@ final class GroupEntrant implements Entrant {
         }
     }
 
-    private RunResult measure(final MeasuredCase measured) throws InterruptedException {
-        return new Measurement(ring, plan.timing.seconds(), false).run(measured);
+    private Measurement measurement() {
+        return new Measurement(ring, plan.timing.seconds(), false);
     }
 
     private void record(final MeasuredCase measured, final RunResult result, final BiConsumer<String, Double> figures) {

@@ -46,7 +46,7 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
         final List<MeasuredCase> cases = new ArrayList<>(List.of(SMALL, MEDIUM, LARGE, SINGLE));
         cases.addAll(PACED);
         return new Section(
-                daemons(new GroupEntrant.Plan(Network.DIRECT, cases, true, timing, report)),
+                daemons(new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, true, timing, report)),
                 samples -> allRows(new RivalTable().of(samples, TOTEMIC, COROSYNC))
                         .cost("start of three nodes, s", GroupEntrant.START_S));
     }
@@ -54,15 +54,18 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
     /** The same over slow links. */
     public Section delayedClients() {
         return new Section(
-                daemons(new GroupEntrant.Plan(Network.DELAYED, List.of(SMALL, MEDIUM, SINGLE), false, timing, report)),
+                daemons(new GroupEntrant.Plan(
+                        Network.DELAYED, GroupEntrant.SETTING, List.of(SMALL, MEDIUM, SINGLE), false, timing, report)),
                 samples -> latencies(rates(new RivalTable().of(samples, TOTEMIC, COROSYNC))));
     }
 
     /** Applications in the JVMs of their nodes; also on the build in {@code baseline}, if there is one. */
     public Section embedded(final Optional<Path> baseline) {
         final List<MeasuredCase> cases = List.of(SMALL, MEDIUM, LARGE, SINGLE);
-        final GroupEntrant.Plan own = new GroupEntrant.Plan(Network.DIRECT, cases, true, timing, report);
-        final GroupEntrant.Plan peer = new GroupEntrant.Plan(Network.DIRECT, cases, false, timing, report);
+        final GroupEntrant.Plan own =
+                new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, true, timing, report);
+        final GroupEntrant.Plan peer =
+                new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, false, timing, report);
         final List<Entrant> entrants = new ArrayList<>(List.of(
                 new GroupEntrant(TOTEMIC, Contender.TOTEMIC, own, this::members),
                 new GroupEntrant(JGROUPS.get(0), Contender.JGROUPS_TCP, peer, this::jgroups),

@@ -46,7 +46,7 @@ final class LabOptions {
     @Option(
             names = "--warm-up",
             defaultValue = "16",
-            description = "Seconds of load on each ring of JVMs before it is measured; by default ${DEFAULT-VALUE}.")
+            description = "Most seconds of load on a ring of JVMs before its turn; by default ${DEFAULT-VALUE}.")
     private double warmUpSeconds;
 
     @Option(names = "--keep", description = "Keep the directories with configurations and logs.")

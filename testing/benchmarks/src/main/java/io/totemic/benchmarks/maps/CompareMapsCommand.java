@@ -6,18 +6,18 @@ package io.totemic.benchmarks.maps;
 
 import io.totemic.benchmarks.harness.Median;
 import io.totemic.benchmarks.harness.Table;
-import io.totemic.systemtests.harness.Histograms;
-import io.totemic.systemtests.harness.Hosts;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Timing;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
+import java.io.Writer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures {@code ReplicatedMap} and a map on jgroups-raft in turn, while both are up. */
+/** The turns of the maps in {@code bench all}, with loads of the caller's choice. */
 @Command(
         name = "compare-maps",
         description = "A replicated map on three processes beside jgroups-raft: writes and linearizable reads of 1 to"
@@ -25,10 +25,6 @@ import picocli.CommandLine.Option;
 public final class CompareMapsCommand extends Scenario {
 
     private static final List<String> SYSTEMS = List.of("totemic", "raft");
-    private static final double MILLIS_PER_SECOND = 1e3;
-
-    /** Each load comes so often in the warm-up, since code is compiled again when another load takes a new path. */
-    private static final int WARM_UP_ROUNDS = 3;
 
     @Option(
             names = "--systems",
@@ -67,7 +63,7 @@ public final class CompareMapsCommand extends Scenario {
     @Option(
             names = "--warm-up",
             defaultValue = "40",
-            description = "Seconds of load on each system before; by default ${DEFAULT-VALUE}.")
+            description = "Most seconds of load before a turn; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
     @Option(
@@ -88,8 +84,6 @@ public final class CompareMapsCommand extends Scenario {
     @Option(names = "--keep", description = "Keep the directories with the logs.")
     private boolean isKept;
 
-    private final List<MapCluster> clusters = new ArrayList<>();
-
     @Override
     protected String title() {
         return "Maps: 3 processes each, " + Registers.KEYS + " keys with values of " + Registers.VALUE_BYTES
@@ -109,61 +103,31 @@ public final class CompareMapsCommand extends Scenario {
                 clients.forEach(count -> loads.add(new Load(workload, placement, count)));
             }
         }
-        try {
-            for (final String system : systems) {
-                final MapCluster cluster = new MapCluster(
-                        Hosts.LOOPBACK, system, List.of("--port=" + port, "--durable=" + isDurable), isKept);
-                clusters.add(cluster);
-                cluster.form();
-                warmUp(cluster, loads);
-            }
-            compare(loads);
-            clusters.forEach(cluster -> cluster.claimLinearizable(report()));
-        } finally {
-            clusters.forEach(MapCluster::close);
-        }
+        final var plan = new MapEntrant.Plan(Optional.empty(), loads, new Timing(warmUpS, seconds), report());
+        final List<String> arguments = List.of("--port=" + port, "--durable=" + isDurable);
+        final List<MapEntrant> entrants = systems.stream()
+                .map(system -> new MapEntrant(system, plan, hosts -> new MapCluster(hosts, system, arguments, isKept)))
+                .toList();
+        print(loads, Samples.take(entrants, rounds, Writer.nullWriter(), report()));
     }
 
-    private void warmUp(final MapCluster cluster, final List<Load> loads) throws InterruptedException {
-        report().say("warming up %s", cluster.system());
-        // A client for each key, so that all keys have a value.
-        cluster.measure(new Load(Workload.WRITE, Load.Placement.LEADER, Registers.KEYS), (long) MILLIS_PER_SECOND);
-        for (int round = 0; round < WARM_UP_ROUNDS; round++) {
-            for (final Load load : loads) {
-                cluster.measure(load, (long) (warmUpS * MILLIS_PER_SECOND / WARM_UP_ROUNDS / loads.size()));
-            }
-        }
-    }
-
-    private void compare(final List<Load> loads) throws InterruptedException {
-        record Cell(Load load, MapCluster cluster) {}
-        final Map<Cell, List<MapCluster.Measured>> runs = new HashMap<>();
-        for (int round = 1; round <= rounds; round++) {
-            report().say("round %d", round);
-            for (final Load load : loads) {
-                for (final MapCluster cluster : clusters) {
-                    runs.computeIfAbsent(new Cell(load, cluster), cell -> new ArrayList<>())
-                            .add(cluster.measure(load, (long) (seconds * MILLIS_PER_SECOND)));
-                }
-            }
-        }
+    private void print(final List<Load> loads, final Samples samples) {
         final List<String> head = new ArrayList<>(List.of("calls, clients"));
         systems.forEach(system -> head.addAll(List.of(system + " calls/s", "p50 us", "p99 us")));
         final Table table = new Table().row(head);
         for (final Load load : loads) {
             final List<String> row = new ArrayList<>(List.of(load.toString()));
-            for (final MapCluster cluster : clusters) {
-                final List<MapCluster.Measured> all = runs.get(new Cell(load, cluster));
-                row.addAll(List.of(
-                        Median.of(all, MapCluster.Measured::perSecond).toString(), micros(all, 50), micros(all, 99)));
+            for (final String system : systems) {
+                final Median thousands = samples.of(system, load.toString());
+                row.add(new Median(1e3 * thousands.middle(), 1e3 * thousands.least(), 1e3 * thousands.greatest())
+                        .toString());
+                for (final String latency : List.of(MapEntrant.P50_US, MapEntrant.P99_US)) {
+                    row.add(String.valueOf(
+                            Math.round(samples.of(system, load + latency).middle())));
+                }
             }
             table.row(row);
         }
         System.out.println("\n" + table);
-    }
-
-    private static String micros(final List<MapCluster.Measured> runs, final double percentile) {
-        return String.valueOf(Math.round(Median.of(runs, run -> Histograms.micros(run.latencies(), percentile))
-                .middle()));
     }
 }

@@ -7,21 +7,28 @@ package io.totemic.benchmarks.maps;
 import io.totemic.benchmarks.turns.Entrant;
 import io.totemic.benchmarks.turns.Network;
 import io.totemic.benchmarks.turns.Timing;
+import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** A map on three JVMs, which are frozen between their turns. */
 final class MapEntrant implements Entrant {
+    static final String P50_US = ", p50 us";
+    static final String P99_US = ", p99 us";
+
     /** A client for each key, so that all keys have a value. */
     private static final Load FILL = new Load(Workload.WRITE, Load.Placement.LEADER, Registers.KEYS);
 
-    /** What an entrant does. */
-    record Plan(Network network, List<Load> loads, Timing timing, Report report) {}
+    private static final int MTU_BYTES = 1500;
+
+    /** What an entrant does. Without a network it runs on the loopback interface, and needs no root. */
+    record Plan(Optional<Network> network, List<Load> loads, Timing timing, Report report) {}
 
     private final String name;
     private final Plan plan;
@@ -42,7 +49,7 @@ final class MapEntrant implements Entrant {
 
     @Override
     public void prepare() throws IOException, InterruptedException {
-        hosts = plan.network.open(name);
+        hosts = plan.network.isPresent() ? plan.network.get().open(name, MTU_BYTES) : Hosts.LOOPBACK;
         cluster = nodes.apply(hosts);
         cluster.form();
         measure(FILL);
@@ -64,13 +71,16 @@ final class MapEntrant implements Entrant {
                 cluster.processes().stream().map(NodeProcess::pid).toList();
         plan.report.say("warmed up for %.0f s", plan.timing.warmUp(pids, this::measureAll));
         for (final Load load : plan.loads) {
-            figures.accept(load.toString(), measure(load) / 1e3);
+            final MapCluster.Measured measured = measure(load);
+            figures.accept(load.toString(), measured.perSecond() / 1e3);
+            figures.accept(load + P50_US, Histograms.micros(measured.latencies(), 50));
+            figures.accept(load + P99_US, Histograms.micros(measured.latencies(), 99));
         }
         cluster.setFrozen(true);
     }
 
-    private double measure(final Load load) throws InterruptedException {
-        return cluster.measure(load, (long) (plan.timing.seconds() * 1e3)).perSecond();
+    private MapCluster.Measured measure(final Load load) throws InterruptedException {
+        return cluster.measure(load, (long) (plan.timing.seconds() * 1e3));
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.totemic.systemtests.harness.Report;
 import io.totemic.systemtests.harness.RingOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.UDP;
@@ -85,7 +86,7 @@ public record MapSections(Timing timing, Report report, RingOptions options) {
     }
 
     private MapEntrant.Plan plan(final Network network, final Load... loads) {
-        return new MapEntrant.Plan(network, List.of(loads), timing, report);
+        return new MapEntrant.Plan(Optional.of(network), List.of(loads), timing, report);
     }
 
     private Entrant entrant(final String name, final MapEntrant.Plan plan, final boolean isDurable) {

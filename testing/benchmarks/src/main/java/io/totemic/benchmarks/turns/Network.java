@@ -24,8 +24,8 @@ public enum Network {
     private static final String DELAY_MICROS = "1000";
 
     /** New hosts for the entrant of this name. */
-    public Namespaces open(final String name) throws IOException, InterruptedException {
-        final Namespaces hosts = new Namespaces("turns-" + name.replaceAll("\\W+", "-"), NODES);
+    public Namespaces open(final String name, final int mtuBytes) throws IOException, InterruptedException {
+        final Namespaces hosts = new Namespaces("turns-" + name.replaceAll("\\W+", "-"), NODES, mtuBytes);
         if (this == DELAYED) {
             final Path directory = Files.createTempDirectory("totemic-switch-");
             try {

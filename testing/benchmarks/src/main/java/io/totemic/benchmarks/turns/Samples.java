@@ -8,8 +8,7 @@ import io.totemic.benchmarks.harness.Median;
 import io.totemic.systemtests.harness.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,12 +23,12 @@ public final class Samples {
 
     private final Map<Cell, List<Double>> values = new HashMap<>();
 
-    /** Lets the entrants take turns, and closes them. Each figure is written to {@code file} at once. */
+    /** Lets the entrants take turns, and closes them. Each figure is written to {@code log} at once. */
     public static Samples take(
-            final List<? extends Entrant> entrants, final int rounds, final Path file, final Report report)
+            final List<? extends Entrant> entrants, final int rounds, final Writer log, final Report report)
             throws IOException, InterruptedException {
         final Samples samples = new Samples();
-        try (PrintWriter lines = new PrintWriter(Files.newBufferedWriter(file), true)) {
+        try (PrintWriter lines = new PrintWriter(log, true)) {
             for (final Entrant entrant : entrants) {
                 entrant.prepare();
             }

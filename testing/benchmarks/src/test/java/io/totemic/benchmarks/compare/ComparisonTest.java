@@ -22,7 +22,7 @@ final class ComparisonTest {
             List.of(Contender.TOTEMIC, Contender.COROSYNC_KNET, Contender.COROSYNC_UDPU));
 
     @Test
-    void shouldMeasureContendersInTurnCaseByCase() {
+    void shouldPlanEachCaseForAllContenders() {
         assertThat(plan.subList(0, 4))
                 .extracting(run -> run.contender().label() + ", " + run.measured())
                 .containsExactly(
