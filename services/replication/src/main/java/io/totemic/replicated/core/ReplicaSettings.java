@@ -26,17 +26,6 @@ public record ReplicaSettings(
         boolean isAlone,
         boolean hasLeasedReads) {
 
-    /** Without leased reads. */
-    public ReplicaSettings(
-            final int replicas,
-            final int chunkBytes,
-            final int waitingBytesMax,
-            final int heldBackBytesMax,
-            final NewLife newLife,
-            final boolean isAlone) {
-        this(replicas, chunkBytes, waitingBytesMax, heldBackBytesMax, newLife, isAlone, false);
-    }
-
     public ReplicaSettings {
         require(replicas >= 0, "replicas", replicas, 0);
         require(chunkBytes >= 1, "chunkBytes", chunkBytes, 1);

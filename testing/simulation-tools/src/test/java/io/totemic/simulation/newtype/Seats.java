@@ -1,0 +1,46 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.newtype;
+
+import io.totemic.TotemicNode;
+import io.totemic.replicated.ReplicatedService;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.ReplicationSettings;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/** The codecs and the facade of the example in CONTRIBUTING.md. */
+final class Seats {
+
+    static final String GROUP = "example.seats";
+
+    private final ReplicatedService<SeatMachine.State, SeatMachine.Command, Boolean> service;
+
+    Seats(final TotemicNode node) {
+        final var codecs =
+                ReplicationSettings.of(node.codecOf(SeatMachine.Command.class), node.codecOf(SeatMachine.State.class));
+        final var type = ReplicatedType.of(
+                GROUP, new SeatMachine(), codecs.durable(), node.codecOf(Boolean.class), Duration.ofSeconds(30));
+        service = new ReplicatedService<>(node, type);
+    }
+
+    /** The result says whether the seat was free. */
+    CompletionStage<Answer<Boolean>> reserve(final int seat, final int seconds) {
+        return service.execute(new SeatMachine.Reserve(seat, seconds), SeatMachine.SEAT_BYTES);
+    }
+
+    CompletionStage<Answer<SeatMachine.State>> read() {
+        return service.read();
+    }
+
+    CompletionStage<Answer<Void>> destroy() {
+        return service.destroy();
+    }
+
+    CompletionStage<?> close() {
+        return service.close();
+    }
+}
