@@ -142,6 +142,8 @@ final class Caller {
 
     void onAccepted(final long requestNumber) {
         number = requestNumber;
+        // A supervisor may have restarted the table since it ended.
+        hasTableEnded.set(false);
     }
 
     void onTableEnded() {

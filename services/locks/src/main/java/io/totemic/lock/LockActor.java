@@ -99,6 +99,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Leaving.class, m -> {
                     requests.onLeaving(effects);
                     applied();
+                    replica.client.send();
                     holders.vacate();
                     return this;
                 })

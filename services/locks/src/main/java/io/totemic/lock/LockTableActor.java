@@ -177,6 +177,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         requests.onLeaving(effects);
         applyEffects();
         callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
+        replica.client.send();
         holders.vacate();
     }
 

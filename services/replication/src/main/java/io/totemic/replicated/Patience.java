@@ -28,7 +28,7 @@ public final class Patience<M> {
     /** Calls that wait in vain still get this long, because an operator's decision may be on its way. */
     private static final Duration IN_VAIN_FOR = Duration.ofMillis(500);
 
-    /** Pekko's timers accept no more than 248 days. */
+    /** Pekko's timers accept no more than 248 days, so a longer timeout counts as none. */
     private static final Duration LONGEST = Duration.ofDays(200);
 
     /**
@@ -57,7 +57,7 @@ public final class Patience<M> {
             final Function<Due, M> message,
             final NavigableSet<Long> open) {
         this.timers = timers;
-        this.patience = patience.compareTo(LONGEST) < 0 ? patience : LONGEST;
+        this.patience = patience;
         this.message = message;
         this.open = open;
     }
@@ -100,7 +100,9 @@ public final class Patience<M> {
             if (isInVain && !open.isEmpty()) {
                 start(new Due(open.last(), true), IN_VAIN_FOR);
             }
-            if (!open.isEmpty() && (started.isEmpty() || started.getLast().number < open.last())) {
+            if (patience.compareTo(LONGEST) < 0
+                    && !open.isEmpty()
+                    && (started.isEmpty() || started.getLast().number < open.last())) {
                 started.addLast(new Due(open.last(), false));
                 start(started.getLast(), patience);
             }

@@ -6,7 +6,6 @@ package io.totemic.replicated;
 
 import io.totemic.TotemicNode;
 import io.totemic.budget.StateBudget;
-import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.replicated.ReplicaSignal.Attach;
@@ -45,7 +44,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
 
     private final ReplicaClient<S, C, R> client;
     private final Audience<S, C, R> audience;
-    private final List<PendingCalls> handles = new ArrayList<>();
+    private final List<Attach<S, C, R>> handles = new ArrayList<>();
     private final ReplicatedType<S, C, R> type;
     private final StateBudget budget;
     private View<S> view;
@@ -75,6 +74,10 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     private void onObserved(final Observation<S> observation) {
         view = observation.view();
         audience.publish(view);
+        observation
+                .ended()
+                .filter(ServiceEnd::isDestruction)
+                .ifPresent(reason -> handles.forEach(handle -> handle.close().accept(reason)));
     }
 
     @Override
@@ -88,7 +91,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
 
     private Behavior<Command<S, C, R>> onEnd() {
         client.end(STOPPED);
-        handles.forEach(handle -> handle.stop(STOPPED));
+        handles.forEach(handle -> handle.calls().stop(STOPPED));
         return this;
     }
 
@@ -114,7 +117,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         } else if (message instanceof CallDestroy<S, C, R> call) {
             client.closing().destroy(call.interest(), call.client());
         } else if (message instanceof Attach<S, C, R> attach) {
-            handles.add(attach.handle());
+            handles.add(attach);
         } else if (message instanceof Close<S, C, R>) {
             client.closing().begin();
         } else {

@@ -201,7 +201,9 @@ public final class ReplicaClient<S, C, R> {
         } else {
             calls.put(lastNumber, new PendingCommand<>(request));
             bytes += request.bytes();
-            patience.onCall();
+            if (type.hasSessions()) {
+                patience.onCall();
+            }
             sendSoon();
         }
         return lastNumber;
@@ -389,7 +391,7 @@ public final class ReplicaClient<S, C, R> {
 
     /** Sends what can be sent, commands and ordered reads in the order of their calls. */
     public void send() {
-        if (!type.hasSessions() && !isServing()) {
+        if (!type.hasSessions() && !isServing() && calls.size() > inFlight - creditOfAbandoned.size()) {
             calls.keySet().stream()
                     .filter(number -> !calls.get(number).mayBeExecuted())
                     .toList()

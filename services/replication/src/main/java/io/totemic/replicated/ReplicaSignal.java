@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.ReadFence;
@@ -103,7 +104,7 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
 
     // From a ReplicatedService to its actor.
 
-    record Attach<S, C, R>(PendingCalls handle) implements ReplicaSignal<S, C, R> {}
+    record Attach<S, C, R>(PendingCalls calls, Consumer<ServiceEnd> close) implements ReplicaSignal<S, C, R> {}
 
     record CallGrowing<S, C, R>(C command, long bytes, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
 

@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.calls.ServiceEnd;
 import io.totemic.replicated.ReplicaSignal.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -40,7 +41,7 @@ public final class ReplicatedService<S, C, R> {
         actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
         calls.callBackOn(services.callbacks());
         calls.shareMemory(services.budget().calls());
-        calls.connect(actor, new ReplicaSignal.Attach<>(calls), RepeatingActor.STOPPED);
+        calls.connect(actor, new ReplicaSignal.Attach<>(calls, this::end), RepeatingActor.STOPPED);
     }
 
     /**
@@ -50,7 +51,8 @@ public final class ReplicatedService<S, C, R> {
      */
     public CompletionStage<Answer<R>> execute(final C command, final long growthBytes) {
         Objects.requireNonNull(command, "command");
-        return call(growthBytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, growthBytes, client));
+        final long bytes = Math.max(0, growthBytes);
+        return call(bytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, bytes, client));
     }
 
     /** A linearizable read, which follows the earlier commands of this node. It is not repeated. */
@@ -58,18 +60,22 @@ public final class ReplicatedService<S, C, R> {
         return call(0, (interest, client) -> new CallRead<>(true, (answer, isLatest) -> client.accept(answer)));
     }
 
-    /** Erases the state on all nodes. */
+    /** Erases the state on all nodes, and closes it there. */
     public CompletionStage<Answer<Void>> destroy() {
         return call(0, ReplicaSignal.CallDestroy::new);
     }
 
     /** Completes when other nodes have the state, and the replica has stopped. */
     public CompletionStage<Done> close() {
-        if (calls.refuse(RepeatingActor.STOPPED)) {
+        end(RepeatingActor.STOPPED);
+        return calls.whenStopped();
+    }
+
+    private void end(final ServiceEnd reason) {
+        if (calls.refuse(reason)) {
             onClose.run();
             actor.tell(new ReplicaSignal.Close<>());
         }
-        return calls.whenStopped();
     }
 
     private <T> CompletionStage<Answer<T>> call(

@@ -117,5 +117,6 @@ final class SeatsTest {
         assertThat(cluster.await(all.get(0).destroy(), A_WHILE)).isInstanceOf(Done.class);
         cluster.runFor(Duration.ofSeconds(1));
         assertThat(cluster.await(all.get(2).reserve(1, 1), A_WHILE)).isEqualTo(new Refused<>("it was destroyed"));
+        assertThat(cluster.totemic(3).services().registry().status()).isEmpty();
     }
 }
