@@ -172,7 +172,7 @@ public interface TotemicNode {
      * Whether the last process of {@code node} has certainly ended, so that nothing it did can still be going on:
      * either its host has reported the end, with a secret that only that process knew, or the node has left the ring in
      * an orderly way. False if this is not known, and again once the node is heard from. The work of a node that has
-     * ended can be taken over without the delay of {@link #separation()}.
+     * ended can be taken over without the {@link #takeoverDelay()}.
      */
     default boolean hasEnded(final NodeId node) {
         return false;

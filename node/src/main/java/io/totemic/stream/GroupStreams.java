@@ -37,7 +37,7 @@ public final class GroupStreams {
      * the member has joined.
      *
      * <p>The member leaves when the stream is cancelled. The stream completes after the member has left through
-     * {@link Group#leave()}. It fails with {@link PutOutException} if the member was evicted because the stream
+     * {@link Group#leave()}. It fails with {@link MemberEvictedException} if the member was evicted because the stream
      * processed nothing, and with {@code IllegalStateException} if the node terminates.
      */
     public static <T> Source<GroupEvent<T>, CompletionStage<Group<T>>> source(

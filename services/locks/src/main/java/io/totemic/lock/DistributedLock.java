@@ -91,7 +91,7 @@ public final class DistributedLock {
      * What a node knows of the lock.
      *
      * @param role the lock is up to date only while this is {@link Role#SERVING}
-     * @param holder the node of the actor that holds the lock, or will hold it after the hand-over delay; null if
+     * @param holder the node of the actor that holds the lock, or will hold it after the takeover delay; null if
      *     nobody requests it
      * @param waiting number of requests that wait after that one
      */

@@ -26,8 +26,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * ends without notice, and the others wait as for one that is cut off.
  *
  * <b>Never two at once.</b> In the order of events, this always holds. By the clock, it holds as long as no node is
- * delayed by more than the consensus timeout; {@link DistributedLock} explains the two bounds, and which part of them
- * is the hand-over delay. Whatever an instance does outside the cluster should carry its token, which makes it safe
+ * delayed by more than a fixed margin; {@link DistributedLock} explains the two bounds, and which part of them
+ * is the takeover delay. Whatever an instance does outside the cluster should carry its token, which makes it safe
  * whatever pauses occur.
  *
  * <p>When a process ends while its host keeps running, the host notifies the other nodes, and the next instance starts
@@ -50,7 +50,7 @@ public final class ClusterSingleton {
     public record Tell<M>(M message) implements Command<M> {}
 
     /**
-     * Stop the instance on this node, let another node run it, and stop. The next node does not wait for the hand-over
+     * Stop the instance on this node, let another node run it, and stop. The next node does not wait for the takeover
      * delay.
      */
     public record HandOver<M>() implements Command<M> {}
@@ -70,7 +70,7 @@ public final class ClusterSingleton {
      */
     public record Status(boolean isRunning, Place token, long droppedMessages, DistributedLock.State lock) {}
 
-    /** The singleton actor of a node, with the hand-over delay that follows from the node's settings. */
+    /** The singleton actor of a node, with the takeover delay that follows from the node's settings. */
     public static <M> Behavior<Command<M>> create(
             final TotemicNode node, final String name, final Supplier<Behavior<M>> instance) {
         return create(node, name, token -> instance.get());
@@ -83,7 +83,7 @@ public final class ClusterSingleton {
                 new SingletonActor<>(context, node, name, DistributedLock.create(node, groupOf(name)), instance));
     }
 
-    /** Like {@link #create(TotemicNode, String, Function)}, with another hand-over delay. */
+    /** Like {@link #create(TotemicNode, String, Function)}, with another takeover delay. */
     public static <M> Behavior<Command<M>> create(
             final TotemicNode node,
             final String name,
