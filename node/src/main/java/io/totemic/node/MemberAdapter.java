@@ -21,13 +21,17 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * Receives the events of a group on behalf of a listener and decodes the messages, so that this is not done on the ring
  * loop. Stops when the listener stops, so that a listener still leaves its group by stopping.
  */
-final class MemberAdapter<T> extends AbstractBehavior<Object> {
+final class MemberAdapter<T> extends AbstractBehavior<MemberAdapter.Command> {
+
+    sealed interface Command {}
+
+    private record Received(MemberEvent event) implements Command {}
 
     /** The group has been joined. Processed events can be acknowledged only from then on. */
-    record Joined(ByteGroup group) {}
+    record Joined(ByteGroup group) implements Command {}
 
     /** The join has failed. */
-    record Refused() {}
+    record Refused() implements Command {}
 
     /** How many bytes decoding may lag behind the ring. */
     static final long WINDOW_BYTES = 4L * 1024 * 1024;
@@ -39,33 +43,36 @@ final class MemberAdapter<T> extends AbstractBehavior<Object> {
     private ByteGroup group;
     private long takenBytes;
 
-    static <T> Behavior<Object> create(final ActorRef<GroupEvent<T>> listener, final PayloadCodec<T> codec) {
-        return WholeSteps.only(Behaviors.setup(context -> {
+    /** The group sends plain events, which are wrapped on arrival. A {@link Command} passes as it is. */
+    static <T> Behavior<MemberEvent> create(final ActorRef<GroupEvent<T>> listener, final PayloadCodec<T> codec) {
+        final Behavior<Command> adapter = Behaviors.setup(context -> {
             context.watch(listener);
             return new MemberAdapter<>(context, listener, codec);
-        }));
+        });
+        return WholeSteps.only(
+                Behaviors.transformMessages(MemberEvent.class, adapter, events -> events.matchAny(Received::new)));
     }
 
     private MemberAdapter(
-            final ActorContext<Object> context, final ActorRef<GroupEvent<T>> listener, final PayloadCodec<T> codec) {
+            final ActorContext<Command> context, final ActorRef<GroupEvent<T>> listener, final PayloadCodec<T> codec) {
         super(context);
         this.listener = listener;
         this.codec = codec;
     }
 
     @Override
-    public Receive<Object> createReceive() {
+    public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(MemberEvent.class, event -> {
-                    listener.tell(GroupEvent.of(event, codec));
-                    takenBytes += ByteGroup.windowBytesOf(event);
+                .onMessage(Received.class, received -> {
+                    listener.tell(GroupEvent.of(received.event(), codec));
+                    takenBytes += ByteGroup.windowBytesOf(received.event());
                     acknowledge();
-                    return this;
+                    return Behaviors.same();
                 })
                 .onMessage(Joined.class, joined -> {
                     group = joined.group;
                     acknowledge();
-                    return this;
+                    return Behaviors.same();
                 })
                 .onMessage(Refused.class, refused -> Behaviors.stopped())
                 .onSignal(Terminated.class, signal -> Behaviors.stopped())

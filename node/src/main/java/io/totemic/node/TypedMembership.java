@@ -29,8 +29,10 @@ final class TypedMembership {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(codec, "codec");
         Objects.requireNonNull(listener, "listener");
-        final ActorRef<Object> adapter = node.services().spawn(MemberAdapter.create(listener, codec), "totemic-member");
-        final ActorRef<MemberEvent> events = watched.apply(adapter.narrow());
+        final ActorRef<MemberEvent> member =
+                node.services().spawn(MemberAdapter.create(listener, codec), "totemic-member");
+        final ActorRef<MemberAdapter.Command> adapter = member.unsafeUpcast();
+        final ActorRef<MemberEvent> events = watched.apply(member);
         return NodeRequests.leavingIfAbandoned(
                 node.joinBytes(group, events, MemberAdapter.WINDOW_BYTES)
                         .whenComplete((joined, failure) -> adapter.tell(

@@ -28,7 +28,7 @@ class MemberAdapterTest {
     /** Regression: the next message was passed on, so the listener missed one without noticing. */
     @Test
     void shouldEndWhenAnErrorHasCostItAMessage() {
-        final BehaviorTestKit<Object> adapter =
+        final BehaviorTestKit<MemberEvent> adapter =
                 BehaviorTestKit.create(MemberAdapter.create(listener.getRef(), new FullHeapAtTwo()));
         adapter.run(message(1));
         assertThatThrownBy(() -> adapter.run(message(UNREADABLE_NOW))).isInstanceOf(OutOfMemoryError.class);

@@ -175,8 +175,8 @@ public final class Supervised<M> {
                 isQuorumRequired);
         final SupervisedActor.Orders<M> orders =
                 new SupervisedActor.Orders<>(instance, question, stopMessage, whenStuck);
-        return Behaviors.<Object>setup(context ->
-                        Behaviors.withTimers(timers -> new SupervisedActor<>(context, timers, node, settings, orders)))
-                .narrow();
+        final Behavior<SupervisedActor.Command> supervisor = Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new SupervisedActor<>(context, timers, node, settings, orders)));
+        return Behaviors.intercept(SupervisedActor.Wrapping::new, supervisor).narrow();
     }
 }

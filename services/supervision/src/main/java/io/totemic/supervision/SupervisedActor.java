@@ -22,9 +22,11 @@ import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -33,28 +35,46 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 
 /** Runs an actor as {@link Supervision} decides, and passes all messages but its own on to it. */
-final class SupervisedActor<M> extends AbstractBehavior<Object> {
+final class SupervisedActor<M> extends AbstractBehavior<SupervisedActor.Command> {
 
     /** What the user of {@link Supervised} wants for the actor. */
     record Orders<M>(
             Supplier<Behavior<M>> instance, Function<ActorRef<Done>, M> question, M stopMessage, Runnable whenStuck) {}
 
-    private record LeaseKnown(QuorumLease lease) {}
+    sealed interface Command {}
 
-    private record NodeFailed(Throwable failure) {}
+    private record ForInstance(Object message) implements Command {}
 
-    private record VerdictReceived(VoteQuorum.VerdictChanged verdict) {}
+    private record LeaseKnown(QuorumLease lease) implements Command {}
 
-    private record Answered(ActorRef<Object> instance) {}
+    private record NodeFailed(Throwable failure) implements Command {}
 
-    private record Due() {}
+    private record VerdictReceived(VoteQuorum.VerdictChanged verdict) implements Command {}
+
+    private record Answered(ActorRef<Object> instance) implements Command {}
+
+    private record Due() implements Command {}
+
+    /** Wraps the user's messages. Pekko allows {@code transformMessages} once per actor, so that is left to the user. */
+    static final class Wrapping extends BehaviorInterceptor<Object, Command> {
+
+        Wrapping() {
+            super(Object.class);
+        }
+
+        @Override
+        public Behavior<Command> aroundReceive(
+                final TypedActorContext<Object> context, final Object message, final ReceiveTarget<Command> target) {
+            return target.apply(context, message instanceof Command own ? own : new ForInstance(message));
+        }
+    }
 
     private static final int WAITING_MAX = 1_000;
 
     private static final Logger SUPERVISOR = NodeLoggers.get("totemic.SUPERVISOR");
 
     private final String name;
-    private final TimerScheduler<Object> timers;
+    private final TimerScheduler<Command> timers;
     private final Orders<M> orders;
     private final Supervision core;
     private final Effects<SupervisionEffect> effects = new Effects<>();
@@ -79,8 +99,8 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
     private boolean isOver;
 
     SupervisedActor(
-            final ActorContext<Object> context,
-            final TimerScheduler<Object> timers,
+            final ActorContext<Command> context,
+            final TimerScheduler<Command> timers,
             final TotemicNode node,
             final SupervisionSettings settings,
             final Orders<M> orders) {
@@ -100,8 +120,9 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
     }
 
     @Override
-    public Receive<Object> createReceive() {
+    public Receive<Command> createReceive() {
         return newReceiveBuilder()
+                .onMessage(ForInstance.class, wrapped -> passOn(wrapped.message()))
                 .onMessage(Due.class, due -> advance())
                 .onMessage(LeaseKnown.class, known -> {
                     lease = known.lease();
@@ -128,11 +149,10 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
                             message -> getContext().getSystem().deadLetters().tell(message));
                     return this;
                 })
-                .onAnyMessage(this::passOn)
                 .build();
     }
 
-    private Behavior<Object> passOn(final Object message) {
+    private Behavior<Command> passOn(final Object message) {
         if (instance != null && !isStopping) {
             instance.tell(message);
         } else if (waiting.size() < waitingMax) {
@@ -143,7 +163,7 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
         return this;
     }
 
-    private Behavior<Object> onVerdict() {
+    private Behavior<Command> onVerdict() {
         if (lease != null && verdict.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
             core.onQuorum(answer(), lease.nowNs(), lease.nowNs());
         }
@@ -160,7 +180,7 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
                 : QuorumAnswer.unknown("the node is forming a ring");
     }
 
-    private Behavior<Object> onEnded(final int status, final String how) {
+    private Behavior<Command> onEnded(final int status, final String how) {
         getContext().stop(answers);
         instance = null;
         core.onEnded(status, how, lease.nowNs(), effects);
@@ -168,7 +188,7 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
         return advance();
     }
 
-    private Behavior<Object> advance() {
+    private Behavior<Command> advance() {
         core.onTime(lease.nowNs(), effects);
         while (!effects.isEmpty()) {
             effects.drainTo(this::apply);
@@ -226,7 +246,7 @@ final class SupervisedActor<M> extends AbstractBehavior<Object> {
                         Behaviors.<M>setup(context -> orders.instance().get())));
         getContext().watch(instance);
         final Answered answered = new Answered(instance);
-        final ActorRef<Object> self = getContext().getSelf();
+        final ActorRef<Command> self = getContext().getSelf();
         answers = getContext().spawnAnonymous(Behaviors.receiveMessage(done -> {
             self.tell(answered);
             return Behaviors.same();
