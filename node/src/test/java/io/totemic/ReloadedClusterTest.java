@@ -92,14 +92,14 @@ class ReloadedClusterTest {
     }
 
     /** Until all systems agree, and are quorate. */
-    private static void awaitMembers(final NodeSet members) throws Exception {
+    private static void awaitMembers(final NodeSet members) {
         for (int node = 1; node <= SYSTEMS.size(); node++) {
-            ClusterView view = get(totemic(node).view());
-            while (!view.membership().members().equals(members)
-                    || !view.verdict().isQuorate()) {
-                Thread.sleep(20);
-                view = get(totemic(node).view());
-            }
+            final Totemic totemic = totemic(node);
+            awaitUntil(() -> {
+                final ClusterView view = get(totemic.view());
+                return view.membership().members().equals(members)
+                        && view.verdict().isQuorate();
+            });
         }
     }
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -426,10 +427,10 @@ final class AeronLinksTest {
             assertThat(state.get().problem()).contains("198.51.100.3 is not open");
 
             answer.set("127.0.0.3");
-            while (!state.get().problem().isEmpty()) {
+            awaitUntil(() -> {
                 links.drive();
-                Thread.sleep(10);
-            }
+                return state.get().problem().isEmpty();
+            });
 
             assertThat(links.port().own()).isEqualTo(new InetSocketAddress("127.0.0.3", 35421));
         }
