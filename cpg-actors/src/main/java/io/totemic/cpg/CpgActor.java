@@ -241,9 +241,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     }
 
     private Behavior<ProtocolMessage> onJoin(final Cpg.Join join) {
-        final String refusal = core.refusalOf(join.group(), join.processId());
-        if (refusal != null) {
-            completions.fail(join.joined(), new IllegalArgumentException(refusal));
+        final Optional<String> refusal = core.refusalOf(join.group(), join.processId());
+        if (refusal.isPresent()) {
+            completions.fail(join.joined(), new IllegalArgumentException(refusal.get()));
             return applied();
         }
         final GroupMember member = core.onJoin(join.group(), join.processId(), join.windowBytes(), effects);

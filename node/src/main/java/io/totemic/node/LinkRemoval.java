@@ -12,6 +12,7 @@ import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.LinkStatus;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
@@ -20,10 +21,10 @@ final class LinkRemoval {
     private LinkRemoval() {}
 
     /** Empty if no link is removed, or each peer that is reached keeps one that is up, with the same addresses. */
-    static String refusal(final NodeSettings running, final ClusterConfig next, final LinkState state) {
+    static Optional<String> refusal(final NodeSettings running, final ClusterConfig next, final LinkState state) {
         final List<Integer> kept = next.links().numbers();
         if (!running.links().isRedundant() || kept.containsAll(running.links().numbers())) {
-            return "";
+            return Optional.empty();
         }
         final NodeId self = running.self().nodeId();
         final LinkPlan before = LinkPlan.of(running.links(), running.configured());
@@ -42,7 +43,8 @@ final class LinkRemoval {
             }
         }
         return lost.isEmpty()
-                ? ""
-                : "node " + self + " reaches the nodes " + lost + " only over links that would be removed or changed";
+                ? Optional.empty()
+                : Optional.of("node " + self + " reaches the nodes " + lost
+                        + " only over links that would be removed or changed");
     }
 }

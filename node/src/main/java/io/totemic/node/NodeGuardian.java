@@ -514,10 +514,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                     return this;
                 })
                 .onMessage(VotesChanged.class, m -> {
-                    if (!m.answer().refusal().isEmpty()) {
-                        LOG.error(
-                                "The votes remain as they were: {}", m.answer().refusal());
-                    }
+                    m.answer().refusal().ifPresent(rule -> LOG.error("The votes remain as they were: {}", rule));
                     return this;
                 })
                 .onMessage(VerdictSeen.class, m -> this)

@@ -16,6 +16,7 @@ import io.totemic.quorum.core.VoteChange;
 import io.totemic.settings.NodeSettings;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -83,15 +84,15 @@ final class QuorumFacade implements Quorum {
                 .thenCompose(started -> this.<VoteQuorum.ReloadAnswer>ask(
                         replyTo -> new VoteQuorum.Reload(NodeSettings.quorumSettings(config, self.get()), replyTo)))
                 .thenApply(answer -> {
-                    if (!answer.refusal().isEmpty()) {
-                        throw new IllegalArgumentException(answer.refusal());
+                    if (answer.refusal().isPresent()) {
+                        throw new IllegalArgumentException(answer.refusal().get());
                     }
                     return Done.getInstance();
                 });
     }
 
     /** See {@link io.totemic.spi.NodeServices#refusalOf}. */
-    CompletionStage<String> refusalOf(final ClusterConfig next) {
+    CompletionStage<Optional<String>> refusalOf(final ClusterConfig next) {
         return protocolActors
                 .thenCompose(started -> this.<VoteQuorum.ReloadAnswer>ask(
                         replyTo -> new VoteQuorum.CheckReload(NodeSettings.quorumSettings(next, self.get()), replyTo)))

@@ -194,7 +194,7 @@ final class RunningSettings implements ConfigurationFile {
         return next.isChanged()
                 ? node.ownServices()
                         .refusalByRing(edition.config())
-                        .thenApply(refusal -> refusal.isEmpty() ? ready : new Reading.Refused(refusal))
+                        .thenApply(refusal -> refusal.isEmpty() ? ready : new Reading.Refused(refusal.get()))
                 : CompletableFuture.completedFuture(ready);
     }
 

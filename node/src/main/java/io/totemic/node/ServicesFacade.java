@@ -19,6 +19,7 @@ import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.Reloading;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -141,31 +142,26 @@ final class ServicesFacade implements NodeServices {
     }
 
     @Override
-    public CompletionStage<String> refusalOf(final ClusterConfig next) {
+    public CompletionStage<Optional<String>> refusalOf(final ClusterConfig next) {
         if (!startedWith.isDone()) {
             return quorum.refusalOf(next);
         }
         return refusalByRing(next)
                 .thenCombineAsync(
                         settings(),
-                        (refusal, settings) -> refusal.isEmpty()
-                                ? settings.addressRefusal(next, journal.host().links())
-                                        .map(reason ->
-                                                "node " + settings.membership().self() + " " + reason)
-                                        .orElse("")
-                                : refusal,
+                        (refusal, settings) -> refusal.or(() -> settings.addressRefusal(
+                                        next, journal.host().links())
+                                .map(reason -> "node " + settings.membership().self() + " " + reason)),
                         application.system().dispatchers().lookup(DispatcherSelector.blocking()));
     }
 
     /** Like {@link #refusalOf}, but without trying a new address of this node, which may block. */
-    CompletionStage<String> refusalByRing(final ClusterConfig next) {
+    CompletionStage<Optional<String>> refusalByRing(final ClusterConfig next) {
         return quorum.refusalOf(next)
                 .thenCombine(
                         settings(),
-                        (refusal, running) -> refusal.isEmpty()
-                                ? LinkRemoval.refusal(
-                                        running, next, journal.host().links())
-                                : refusal);
+                        (refusal, running) -> refusal.or(() -> LinkRemoval.refusal(
+                                running, next, journal.host().links())));
     }
 
     @Override

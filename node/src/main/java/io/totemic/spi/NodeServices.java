@@ -16,6 +16,7 @@ import io.totemic.quorum.VoteQuorum;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -76,7 +77,7 @@ public interface NodeServices {
      * Why the members of the ring could not change to {@code next} now, for example because they would lose quorum;
      * empty if they could. Changes nothing.
      */
-    CompletionStage<String> refusalOf(ClusterConfig next);
+    CompletionStage<Optional<String>> refusalOf(ClusterConfig next);
 
     /** The configuration with which a real node is started; completes when the start begins. */
     CompletionStage<ClusterConfig> startedWith();

@@ -106,7 +106,7 @@ public final class VoteQuorum {
      *
      * @param refusal why the configuration was rejected; empty if it was not
      */
-    public record ReloadAnswer(String refusal) {}
+    public record ReloadAnswer(Optional<String> refusal) {}
 
     /** Requests the quorum decision that each part of a hypothetical split would reach. */
     public record WhatIf(List<NodeSet> parts, ActorRef<Forecast> replyTo) implements Command {}

@@ -205,13 +205,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                         VoteQuorum.CancelWaitForAll.class,
                         m -> request(Parameter.CANCEL_WAIT_FOR_ALL, null, 0, m.replyTo()))
                 .onMessage(VoteQuorum.Reload.class, m -> {
-                    final String refusal = core.onSettings(m.settings(), effects);
-                    m.replyTo().tell(new VoteQuorum.ReloadAnswer(refusal == null ? "" : refusal));
+                    m.replyTo().tell(new VoteQuorum.ReloadAnswer(core.onSettings(m.settings(), effects)));
                     return applied();
                 })
                 .onMessage(VoteQuorum.CheckReload.class, m -> {
-                    final String refusal = core.refusalOf(m.settings());
-                    m.replyTo().tell(new VoteQuorum.ReloadAnswer(refusal == null ? "" : refusal));
+                    m.replyTo().tell(new VoteQuorum.ReloadAnswer(core.refusalOf(m.settings())));
                     return this;
                 })
                 .onMessage(VoteQuorum.RosterStored.class, m -> {
@@ -316,7 +314,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     }
 
     private Behavior<ProtocolMessage> onDevice(final VoteQuorum.DeviceCommand command) {
-        final DeviceRefusal refusal;
+        final Optional<DeviceRefusal> refusal;
         if (command instanceof VoteQuorum.RegisterDevice m) {
             refusal = core.onDeviceRegistered(m.name(), effects);
         } else if (command instanceof VoteQuorum.UnregisterDevice m) {
@@ -329,10 +327,10 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             final VoteQuorum.DeviceMasterWins m = (VoteQuorum.DeviceMasterWins) command;
             refusal = core.onDeviceMasterWins(m.name(), m.isAllowed(), effects);
         }
-        if (refusal == null) {
+        if (refusal.isEmpty()) {
             deviceCallers.add(command.replyTo());
         } else {
-            command.replyTo().tell(new VoteQuorum.DeviceAnswer(refusal.sentence(), Optional.of(refusal)));
+            command.replyTo().tell(new VoteQuorum.DeviceAnswer(refusal.get().sentence(), refusal));
         }
         return applied();
     }

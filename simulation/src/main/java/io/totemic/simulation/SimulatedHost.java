@@ -152,7 +152,7 @@ public final class SimulatedHost {
                                             .roster()
                                             .toString(),
                                     true)
-                            : new Reading.Refused(rule));
+                            : new Reading.Refused(rule.get()));
         };
     }
 }

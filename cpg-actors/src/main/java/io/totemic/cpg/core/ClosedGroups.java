@@ -26,6 +26,7 @@ import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -74,17 +75,10 @@ public final class ClosedGroups {
         outbox = new Outbox(settings, backlog, locals, pauses, turns);
     }
 
-    // Requests of callers.
-
-    /** Why no member on this node may join {@code group}; null if one may. */
-    public String refusalOf(final String group) {
-        return refusalOf(group, 0);
-    }
-
-    /** The same for a member in another process of this host; 0 for one in this JVM. */
-    public String refusalOf(final String group, final int processId) {
+    /** Why a process of this host, or this JVM as process 0, may not join {@code group}; empty if it may. */
+    public Optional<String> refusalOf(final String group, final int processId) {
         if (isClosed) {
-            return "node " + self + " is leaving";
+            return Optional.of("node " + self + " is leaving");
         }
         return locals.refusalOf(group, processId);
     }

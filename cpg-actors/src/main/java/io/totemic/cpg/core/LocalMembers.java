@@ -8,6 +8,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The members on this node, by number and by group, and the limits on how many there may be. */
@@ -26,26 +27,27 @@ final class LocalMembers {
         this.self = self;
     }
 
-    /** Why a process, or this JVM as process 0, may not join {@code group}; null if it may. */
-    String refusalOf(final String group, final int processId) {
+    /** Why a process, or this JVM as process 0, may not join {@code group}; empty if it may. */
+    Optional<String> refusalOf(final String group, final int processId) {
         if (processId < 0 || processId > GroupMember.PROCESS_ID_MAX) {
-            return "process id is " + processId + ", must be 1.." + GroupMember.PROCESS_ID_MAX;
+            return Optional.of("process id is " + processId + ", must be 1.." + GroupMember.PROCESS_ID_MAX);
         }
         if (processId > 0 && membershipsOf(processId) == GroupMember.MEMBERSHIPS_OF_PROCESS_MAX) {
-            return "process " + processId + " is a member " + GroupMember.MEMBERSHIPS_OF_PROCESS_MAX
-                    + " times, which is the maximum";
+            return Optional.of("process " + processId + " is a member " + GroupMember.MEMBERSHIPS_OF_PROCESS_MAX
+                    + " times, which is the maximum");
         }
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
-            return "group name has half of a surrogate pair, which cannot be sent";
+            return Optional.of("group name has half of a surrogate pair, which cannot be sent");
         }
         final int nameBytes = group.getBytes(StandardCharsets.UTF_8).length;
         if (nameBytes < 1 || nameBytes > CpgMessage.GROUP_NAME_MAX_BYTES) {
-            return "group name is " + nameBytes + " bytes, must be 1.." + CpgMessage.GROUP_NAME_MAX_BYTES;
+            return Optional.of("group name is " + nameBytes + " bytes, must be 1.." + CpgMessage.GROUP_NAME_MAX_BYTES);
         }
         final int grown = joinListBytes + joinListBytesOf(group);
         return grown > JOIN_LIST_MAX_BYTES
-                ? "join list of node " + self + " would be " + grown + " bytes, must be at most " + JOIN_LIST_MAX_BYTES
-                : null;
+                ? Optional.of("join list of node " + self + " would be " + grown + " bytes, must be at most "
+                        + JOIN_LIST_MAX_BYTES)
+                : Optional.empty();
     }
 
     LocalMember add(final String group, final int processId, final long windowBytes) {

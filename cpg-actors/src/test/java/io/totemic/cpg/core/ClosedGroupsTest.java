@@ -91,13 +91,14 @@ class ClosedGroupsTest {
     @Test
     void shouldRefuseMoreMembershipsOfAProcessThanItCanTellApart() {
         for (int i = 0; i < GroupMember.MEMBERSHIPS_OF_PROCESS_MAX; i++) {
-            assertThat(driver.groups.refusalOf("g", 4711)).isNull();
+            assertThat(driver.groups.refusalOf("g", 4711)).isEmpty();
             driver.joinProcess("g", 4711);
         }
 
-        assertThat(driver.groups.refusalOf("g", 4711)).contains("4711");
-        assertThat(driver.groups.refusalOf("g", 4712)).isNull();
-        assertThat(driver.groups.refusalOf("g", GroupMember.PROCESS_ID_MAX + 1)).contains("must be 1..");
+        assertThat(driver.groups.refusalOf("g", 4711).orElseThrow()).contains("4711");
+        assertThat(driver.groups.refusalOf("g", 4712)).isEmpty();
+        assertThat(driver.groups.refusalOf("g", GroupMember.PROCESS_ID_MAX + 1).orElseThrow())
+                .contains("must be 1..");
     }
 
     /** A message of another node's member with the same number answers no caller here. */
@@ -390,7 +391,7 @@ class ClosedGroupsTest {
     @Test
     void shouldRefuseAJoinThatDoesNotFitInTheJoinList() {
         int joined = 0;
-        while (driver.groups.refusalOf("g".repeat(120) + joined) == null) {
+        while (driver.groups.refusalOf("g".repeat(120) + joined, 0).isEmpty()) {
             driver.join("g".repeat(120) + joined, 0);
             joined++;
         }
@@ -399,7 +400,7 @@ class ClosedGroupsTest {
 
         driver.leave(driver.groups.localMembers().get(0));
         driver.deliverAll();
-        assertThat(driver.groups.refusalOf("g".repeat(120) + 0)).isNull();
+        assertThat(driver.groups.refusalOf("g".repeat(120) + 0, 0)).isEmpty();
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -157,7 +158,10 @@ final class ReloadableFile implements ConfigurationFile {
                 refusals.add(file + ": nodelist does not have node " + node.self() + ", which is this node: stop it");
             }
             if (refusals.isEmpty() && isClusterChanged) {
-                refusalOf(next.config()).lines().map(rule -> file + ": " + rule).forEach(refusals::add);
+                refusalOf(next.config()).stream()
+                        .flatMap(String::lines)
+                        .map(rule -> file + ": " + rule)
+                        .forEach(refusals::add);
             }
             if (!refusals.isEmpty()) {
                 return new Reading.Refused(String.join("\n", refusals));
@@ -177,14 +181,14 @@ final class ReloadableFile implements ConfigurationFile {
     }
 
     /** Why the ring could not change to this configuration; empty if it could. */
-    private String refusalOf(final ClusterConfig next) {
+    private Optional<String> refusalOf(final ClusterConfig next) {
         try {
             return node.services().refusalOf(next).toCompletableFuture().get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
         } catch (final ExecutionException | TimeoutException failure) {
-            return "the node does not answer: " + failure;
+            return Optional.of("the node does not answer: " + failure);
         } catch (final InterruptedException ending) {
             Thread.currentThread().interrupt();
-            return "the node is ending";
+            return Optional.of("the node is ending");
         }
     }
 

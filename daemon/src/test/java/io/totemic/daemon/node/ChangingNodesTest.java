@@ -102,7 +102,7 @@ final class ChangingNodesTest {
     }
 
     private String refusalOf(final ClusterConfig next) throws Exception {
-        return get(nodes.get(2).totemic().services().refusalOf(next));
+        return get(nodes.get(2).totemic().services().refusalOf(next)).orElse("");
     }
 
     private void start(final ClusterConfig config, final int id) throws Exception {

@@ -29,32 +29,32 @@ final class QuorumDevice {
         settings = configured.orElse(new DeviceSettings(0, settings.timeoutNs(), settings.syncTimeoutNs()));
     }
 
-    /** Gives the device another name. Returns why this was rejected; null if it was accepted. */
-    DeviceRefusal rename(final String oldName, final String newName) {
-        final DeviceRefusal wrong = wrongName(oldName);
-        if (wrong == null) {
+    /** Gives the device another name. Returns why this was rejected; empty if it was accepted. */
+    Optional<DeviceRefusal> rename(final String oldName, final String newName) {
+        final Optional<DeviceRefusal> wrong = wrongName(oldName);
+        if (wrong.isEmpty()) {
             name = newName;
         }
         return wrong;
     }
 
     /**
-     * Registers a device. Returns why it was rejected; null if it was accepted. Registering the same name again has no
+     * Registers a device. Returns why it was rejected; empty if it was accepted. Registering the same name again has no
      * effect.
      */
-    DeviceRefusal register(final String newName) {
+    Optional<DeviceRefusal> register(final String newName) {
         if (isRegistered() && !newName.equals(name)) {
-            return DeviceRefusal.ALREADY_REGISTERED;
+            return Optional.of(DeviceRefusal.ALREADY_REGISTERED);
         }
         name = newName;
         flags |= NodeFlags.DEVICE_REGISTERED;
-        return null;
+        return Optional.empty();
     }
 
-    /** Unregisters the device. Returns why this was rejected; null if it was accepted. */
-    DeviceRefusal unregister(final String oldName) {
-        final DeviceRefusal wrong = wrongName(oldName);
-        if (wrong == null) {
+    /** Unregisters the device. Returns why this was rejected; empty if it was accepted. */
+    Optional<DeviceRefusal> unregister(final String oldName) {
+        final Optional<DeviceRefusal> wrong = wrongName(oldName);
+        if (wrong.isEmpty()) {
             name = null;
             flags = 0;
             deadlineNs = NEVER;
@@ -64,12 +64,12 @@ final class QuorumDevice {
     }
 
     /**
-     * Records a poll of the device and whether it casts its votes. Returns why the poll was rejected; null if it was
+     * Records a poll of the device and whether it casts its votes. Returns why the poll was rejected; empty if it was
      * accepted.
      */
-    DeviceRefusal poll(final String polledName, final boolean isCast, final long nowNs) {
-        final DeviceRefusal wrong = wrongName(polledName);
-        if (wrong == null) {
+    Optional<DeviceRefusal> poll(final String polledName, final boolean isCast, final long nowNs) {
+        final Optional<DeviceRefusal> wrong = wrongName(polledName);
+        if (wrong.isEmpty()) {
             flags |= NodeFlags.DEVICE_ALIVE;
             set(NodeFlags.DEVICE_CAST_VOTE, isCast);
             deadlineNs = nowNs + settings.timeoutNs();
@@ -80,11 +80,11 @@ final class QuorumDevice {
 
     /**
      * Sets whether the node for which the device votes may remain quorate without a majority. Returns why this was
-     * rejected; null if it was accepted.
+     * rejected; empty if it was accepted.
      */
-    DeviceRefusal masterWins(final String askingName, final boolean isAllowed) {
-        final DeviceRefusal wrong = wrongName(askingName);
-        if (wrong == null) {
+    Optional<DeviceRefusal> masterWins(final String askingName, final boolean isAllowed) {
+        final Optional<DeviceRefusal> wrong = wrongName(askingName);
+        if (wrong.isEmpty()) {
             set(NodeFlags.DEVICE_MASTER_WINS, isAllowed);
         }
         return wrong;
@@ -127,11 +127,11 @@ final class QuorumDevice {
         return true;
     }
 
-    private DeviceRefusal wrongName(final String given) {
+    private Optional<DeviceRefusal> wrongName(final String given) {
         if (!isRegistered()) {
-            return DeviceRefusal.NOT_REGISTERED;
+            return Optional.of(DeviceRefusal.NOT_REGISTERED);
         }
-        return given.equals(name) ? null : DeviceRefusal.WRONG_NAME;
+        return given.equals(name) ? Optional.empty() : Optional.of(DeviceRefusal.WRONG_NAME);
     }
 
     private void set(final int flag, final boolean isSet) {

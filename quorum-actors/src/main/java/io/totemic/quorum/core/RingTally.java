@@ -229,9 +229,10 @@ public final class RingTally {
     private void onReconfigure(
             final NodeId sender, final QuorumMessage.Reconfigure change, final Effects<QuorumEffect> out) {
         final VoteTally judge = rosters.deciding().of(sender);
-        final String refusal = judge == null || change.ticket() == 0 ? null : refusalOf(judge, change);
-        if (refusal != null) {
-            refuse(sender, change, refusal, out);
+        final Optional<String> refusal =
+                judge == null || change.ticket() == 0 ? Optional.empty() : refusalOf(judge, change);
+        if (refusal.isPresent()) {
+            refuse(sender, change, refusal.get(), out);
             return;
         }
         rosters.onMessage(sender, change, out);
@@ -248,15 +249,15 @@ public final class RingTally {
         }
     }
 
-    private String refusalOf(final VoteTally judge, final QuorumMessage.Reconfigure change) {
+    private Optional<String> refusalOf(final VoteTally judge, final QuorumMessage.Reconfigure change) {
         return switch (change.parameter()) {
-            case EXPECTED_VOTES -> {
-                final String refusal =
-                        rosters.givesUpAbsentNodes(change) ? null : judge.refusalOfExpectedVotes(change.value());
-                yield refusal == null ? null : refusal + rosters.adviceOnExpectedVotes();
-            }
+            case EXPECTED_VOTES ->
+                rosters.givesUpAbsentNodes(change)
+                        ? Optional.empty()
+                        : judge.refusalOfExpectedVotes(change.value())
+                                .map(rule -> rule + rosters.adviceOnExpectedVotes());
             case NODE_VOTES -> judge.refusalOfVotes(change.node(), change.value());
-            case CANCEL_WAIT_FOR_ALL -> null;
+            case CANCEL_WAIT_FOR_ALL -> Optional.empty();
         };
     }
 
@@ -282,9 +283,9 @@ public final class RingTally {
             return;
         }
         final QuorumMessage.Reconfigure change = new QuorumMessage.Reconfigure(parameter, node, value, ticket);
-        final String refusal = refusalOf(rosters.deciding().of(self), change);
-        if (refusal != null) {
-            out.add(new QuorumEffect.Answer(ticket, new VoteChange.Refused(refusal)));
+        final Optional<String> refusal = refusalOf(rosters.deciding().of(self), change);
+        if (refusal.isPresent()) {
+            out.add(new QuorumEffect.Answer(ticket, new VoteChange.Refused(refusal.get())));
             return;
         }
         submit(change, out);
@@ -304,11 +305,11 @@ public final class RingTally {
      * Applies a configuration that was read again. The device and the window change at once; nodes, votes and options
      * when all members want the same ones.
      *
-     * @return why the configuration was rejected; null if it was applied
+     * @return why the configuration was rejected; empty if it was applied
      */
-    public String onSettings(final VoteQuorumSettings changed, final Effects<QuorumEffect> out) {
+    public Optional<String> onSettings(final VoteQuorumSettings changed, final Effects<QuorumEffect> out) {
         if (changed.hasProvider() != settings.hasProvider()) {
-            return "quorum.provider cannot be changed while the node runs";
+            return Optional.of("quorum.provider cannot be changed while the node runs");
         }
         final int deviceVotesBefore = device.votes();
         device.configure(changed.device());
@@ -321,22 +322,24 @@ public final class RingTally {
                 submit(new NodeInfo(null, device.votes(), changed.expectedVotes(), 0), out);
             }
         }
-        return null;
+        return Optional.empty();
     }
 
-    /** Why the members could not change to this configuration now; null if they could. Does not change any state. */
-    public String refusalOf(final VoteQuorumSettings changed) {
+    /** Why the members could not change to this configuration now; empty if they could. Does not change any state. */
+    public Optional<String> refusalOf(final VoteQuorumSettings changed) {
         if (changed.hasProvider() != settings.hasProvider()) {
-            return "quorum.provider cannot be changed while the node runs";
+            return Optional.of("quorum.provider cannot be changed while the node runs");
         }
         final NodeSet removed = members.minus(NodeSet.copyOf(changed.votes().keySet()));
         if (!removed.isEmpty()) {
-            return "nodes " + removed + " are members of the ring: stop them before you remove them";
+            return Optional.of("nodes " + removed + " are members of the ring: stop them before you remove them");
         }
         if (!settings.hasProvider()) {
-            return null;
+            return Optional.empty();
         }
-        return isSuspended || !isSynchronised ? "a configuration is being formed" : rosters.refusalOf(changed.roster());
+        return isSuspended || !isSynchronised
+                ? Optional.of("a configuration is being formed")
+                : rosters.refusalOf(changed.roster());
     }
 
     /** The latest count, whether it was published or not; empty while the roster is not agreed, or changes. */
@@ -374,18 +377,18 @@ public final class RingTally {
     /**
      * Registers a quorum device on this node.
      *
-     * @return why the device was rejected; null if it was accepted
+     * @return why the device was rejected; empty if it was accepted
      */
-    public DeviceRefusal onDeviceRegistered(final String name, final Effects<QuorumEffect> out) {
+    public Optional<DeviceRefusal> onDeviceRegistered(final String name, final Effects<QuorumEffect> out) {
         if (settings.device().isEmpty()) {
-            return DeviceRefusal.NOT_CONFIGURED;
+            return Optional.of(DeviceRefusal.NOT_CONFIGURED);
         }
         return received(device.register(name), out);
     }
 
-    /** Unregisters the device. Returns why this was rejected; null if it was accepted. */
-    public DeviceRefusal onDeviceUnregistered(final String name, final Effects<QuorumEffect> out) {
-        final DeviceRefusal wrong = received(device.unregister(name), out);
+    /** Unregisters the device. Returns why this was rejected; empty if it was accepted. */
+    public Optional<DeviceRefusal> onDeviceUnregistered(final String name, final Effects<QuorumEffect> out) {
+        final Optional<DeviceRefusal> wrong = received(device.unregister(name), out);
         contributeWhenReady(out);
         return wrong;
     }
@@ -393,32 +396,32 @@ public final class RingTally {
     /**
      * Handles a poll of the device, which states whether it casts its votes on {@code ring}.
      *
-     * @return why the poll was rejected; null if it was accepted
+     * @return why the poll was rejected; empty if it was accepted
      */
-    public DeviceRefusal onDevicePolled(
+    public Optional<DeviceRefusal> onDevicePolled(
             final String name,
             final boolean isCast,
             final RingId ring,
             final long nowNs,
             final Effects<QuorumEffect> out) {
         if (!ring.equals(ringId)) {
-            return DeviceRefusal.WRONG_RING;
+            return Optional.of(DeviceRefusal.WRONG_RING);
         }
-        final DeviceRefusal wrong = received(device.poll(name, isCast, nowNs), out);
+        final Optional<DeviceRefusal> wrong = received(device.poll(name, isCast, nowNs), out);
         contributeWhenReady(out);
         return wrong;
     }
 
     /**
      * Sets whether the node for which the device votes may remain quorate without a majority. Returns why this was
-     * rejected; null if it was accepted.
+     * rejected; empty if it was accepted.
      */
-    public DeviceRefusal onDeviceMasterWins(
+    public Optional<DeviceRefusal> onDeviceMasterWins(
             final String name, final boolean isAllowed, final Effects<QuorumEffect> out) {
         return received(device.masterWins(name, isAllowed), out);
     }
 
-    private DeviceRefusal received(final DeviceRefusal wrong, final Effects<QuorumEffect> out) {
+    private Optional<DeviceRefusal> received(final Optional<DeviceRefusal> wrong, final Effects<QuorumEffect> out) {
         reportDevice(out);
         return wrong;
     }
@@ -450,10 +453,11 @@ public final class RingTally {
         }
     }
 
-    /** Renames the device. Returns why this was rejected; null if it was accepted. */
-    public DeviceRefusal onDeviceRenamed(final String name, final String newName, final Effects<QuorumEffect> out) {
-        final DeviceRefusal wrong = device.rename(name, newName);
-        if (wrong == null && status.verdict().state() != QuorumVerdict.State.PENDING) {
+    /** Renames the device. Returns why this was rejected; empty if it was accepted. */
+    public Optional<DeviceRefusal> onDeviceRenamed(
+            final String name, final String newName, final Effects<QuorumEffect> out) {
+        final Optional<DeviceRefusal> wrong = device.rename(name, newName);
+        if (wrong.isEmpty() && status.verdict().state() != QuorumVerdict.State.PENDING) {
             status = decided();
             out.add(new QuorumEffect.Publish(status));
         }

@@ -450,41 +450,41 @@ final class RosterAgreement {
         return wantedBy.values().stream().allMatch(first::equals) ? first : null;
     }
 
-    /** Why the members cannot change to this roster now; null if they can. */
-    String refusalOf(final Roster roster) {
+    /** Why the members cannot change to this roster now; empty if they can. */
+    Optional<String> refusalOf(final Roster roster) {
         if (change == null && (roster.equals(latest.agreed()) || roster.equals(wanted))) {
-            return null;
+            return Optional.empty();
         }
 
         if (!isPossible) {
-            return "a member runs a build that cannot change nodes and votes while it runs";
+            return Optional.of("a member runs a build that cannot change nodes and votes while it runs");
         }
         if (choice.isContested()) {
-            return RosterNotices.contest(members);
+            return Optional.of(RosterNotices.contest(members));
         }
         if (!(vetoes == null ? deciding() : current).isQuorate() && !mayChangeWithoutQuorum(roster)) {
             if (vetoes != null && wanted.isExtendedBy(roster)) {
                 // The members may need the added nodes for quorum, and cannot hear them by their old files. Until they
                 // are quorate only the files change, as after a restart.
                 return roster.couldBeQuorate(roster.nodes().minus(wanted.nodes()))
-                        ? RosterNotices.addedQuorum(explanation())
-                        : null;
+                        ? Optional.of(RosterNotices.addedQuorum(explanation()))
+                        : Optional.empty();
             }
-            return RosterNotices.noChangeWithoutQuorum(explanation());
+            return Optional.of(RosterNotices.noChangeWithoutQuorum(explanation()));
         }
         if (owesQuorumToDevice()) {
-            return RosterNotices.onlyByDevice(current.explanation()) + ", and reload again";
+            return Optional.of(RosterNotices.onlyByDevice(current.explanation()) + ", and reload again");
         }
         if (vetoes != null) {
             // If the files give no quorum, there is none until more nodes have started, and the roster changes then.
-            return null;
+            return Optional.empty();
         }
         final Consensus supposed = current.following(roster);
         final QuorumExplanation then = supposed.explanation();
         return supposed.isQuorate()
-                ? null
-                : "the nodes would lose quorum, as " + then.totalVotes() + " of then " + then.expectedVotes()
-                        + " votes are present";
+                ? Optional.empty()
+                : Optional.of("the nodes would lose quorum, as " + then.totalVotes() + " of then "
+                        + then.expectedVotes() + " votes are present");
     }
 
     /** The quorum decision. During a change, that by the new roster, unless the ring is not quorate by the old one. */

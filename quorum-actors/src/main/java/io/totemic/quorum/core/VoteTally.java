@@ -10,6 +10,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumExplanation.Rule;
 import io.totemic.protocol.QuorumStatus.NodeState;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -346,38 +347,40 @@ public final class VoteTally {
         nodes.compute(self, (id, own) -> own.withFlag(NodeFlags.QUORATE, true));
     }
 
-    /** Why expected votes cannot be set to {@code expectedVotes} now; null if they can. */
-    String refusalOfExpectedVotes(final int expectedVotes) {
+    /** Why expected votes cannot be set to {@code expectedVotes} now; empty if they can. */
+    Optional<String> refusalOfExpectedVotes(final int expectedVotes) {
         if (expectedVotes < totalVotes()) {
-            return "expected votes " + expectedVotes + " are fewer than the " + totalVotes()
-                    + " votes that are present";
+            return Optional.of("expected votes " + expectedVotes + " are fewer than the " + totalVotes()
+                    + " votes that are present");
         }
         if (expectedVotes < 1 || expectedVotes > VoteQuorumSettings.EXPECTED_VOTES_MAX) {
-            return "expected votes " + expectedVotes + ", must be 1.." + VoteQuorumSettings.EXPECTED_VOTES_MAX;
+            return Optional.of(
+                    "expected votes " + expectedVotes + ", must be 1.." + VoteQuorumSettings.EXPECTED_VOTES_MAX);
         }
         final int needed = quorum(true, expectedVotes, false);
         return isQuorate && needed > totalVotes()
-                ? "expected votes " + expectedVotes + " make the quorum " + needed + ", more than the " + totalVotes()
-                        + " votes that are present"
-                : null;
+                ? Optional.of("expected votes " + expectedVotes + " make the quorum " + needed + ", more than the "
+                        + totalVotes() + " votes that are present")
+                : Optional.empty();
     }
 
-    /** Why the votes of {@code node} cannot be set to {@code votes} now; null if they can. */
-    String refusalOfVotes(final NodeId node, final int votes) {
+    /** Why the votes of {@code node} cannot be set to {@code votes} now; empty if they can. */
+    Optional<String> refusalOfVotes(final NodeId node, final int votes) {
         final NodeEntry before = nodes.get(node);
         if (before == null) {
-            return "node " + node + " has never been seen";
+            return Optional.of("node " + node + " has never been seen");
         }
         if (votes < 0 || votes > VoteQuorumSettings.VOTES_MAX) {
-            return "votes " + votes + ", must be 0.." + VoteQuorumSettings.VOTES_MAX;
+            return Optional.of("votes " + votes + ", must be 0.." + VoteQuorumSettings.VOTES_MAX);
         }
         nodes.put(node, before.withVotes(votes));
         final int total = totalVotes();
         final int needed = quorum(true, 0, true);
         nodes.put(node, before);
         return needed < total / 2 || needed > total
-                ? votes + " votes of node " + node + " make the quorum " + needed + ", with " + total + " votes present"
-                : null;
+                ? Optional.of(votes + " votes of node " + node + " make the quorum " + needed + ", with " + total
+                        + " votes present")
+                : Optional.empty();
     }
 
     // The number of votes needed.

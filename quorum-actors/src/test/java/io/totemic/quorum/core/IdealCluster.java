@@ -201,34 +201,34 @@ final class IdealCluster {
         settings.put(changed.self(), changed);
     }
 
-    /** Reloads the configuration of a node. Returns why it was rejected; null if it was applied. */
-    String reload(final VoteQuorumSettings changed) {
+    /** Reloads the configuration of a node. Returns why it was rejected; empty if it was applied. */
+    Optional<String> reload(final VoteQuorumSettings changed) {
         settings.put(changed.self(), changed);
         final Node node = up.get(changed.self());
-        final String refusal = node.tally.onSettings(changed, node.effects);
+        final Optional<String> refusal = node.tally.onSettings(changed, node.effects);
         node.apply();
         deliver();
         return refusal;
     }
 
-    /** Why a node would refuse this configuration now; null if it would not. */
-    String refusalOf(final VoteQuorumSettings changed) {
+    /** Why a node would refuse this configuration now; empty if it would not. */
+    Optional<String> refusalOf(final VoteQuorumSettings changed) {
         return up.get(changed.self()).tally.refusalOf(changed);
     }
 
-    /** Registers a device on a node. Returns why it was rejected; null if it was accepted. */
-    DeviceRefusal registerDevice(final NodeId node, final String name) {
+    /** Registers a device on a node. Returns why it was rejected; empty if it was accepted. */
+    Optional<DeviceRefusal> registerDevice(final NodeId node, final String name) {
         final Node at = up.get(node);
-        final DeviceRefusal refusal = at.tally.onDeviceRegistered(name, at.effects);
+        final Optional<DeviceRefusal> refusal = at.tally.onDeviceRegistered(name, at.effects);
         at.apply();
         deliver();
         return refusal;
     }
 
-    /** Polls on behalf of the device of a node. Returns why the poll was rejected; null if it was accepted. */
-    DeviceRefusal pollDevice(final NodeId node, final String name, final boolean isCast) {
+    /** Polls on behalf of the device of a node. Returns why the poll was rejected; empty if it was accepted. */
+    Optional<DeviceRefusal> pollDevice(final NodeId node, final String name, final boolean isCast) {
         final Node at = up.get(node);
-        final DeviceRefusal refusal = at.tally.onDevicePolled(name, isCast, at.ringId, nowNs, at.effects);
+        final Optional<DeviceRefusal> refusal = at.tally.onDevicePolled(name, isCast, at.ringId, nowNs, at.effects);
         at.apply();
         synchroniseWhenComplete(at.configuration);
         deliver();

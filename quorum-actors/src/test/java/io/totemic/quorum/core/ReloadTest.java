@@ -29,7 +29,7 @@ class ReloadTest {
         cluster.start(range(1, 3));
         for (int node = 1; node <= 3; node++) {
             assertThat(cluster.reload(settings(node, TallyModes.PLAIN, 1, 1, 1, 1, 1)))
-                    .isNull();
+                    .isEmpty();
         }
 
         assertThat(verdict(cluster, 2)).isEqualTo("QUORATE 5/3/3");
@@ -139,13 +139,14 @@ class ReloadTest {
         final IdealCluster cluster = Clusters.of(3, TallyModes.PLAIN);
         cluster.start(range(1, 2));
 
-        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1, 1, 1, 1)))
+        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1, 1, 1, 1))
+                        .orElseThrow())
                 .isEqualTo("the nodes would lose quorum, as 2 of then 5 votes are present");
-        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1)))
+        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1)).orElseThrow())
                 .isEqualTo("nodes 2 are members of the ring: stop them before you remove them");
-        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1))).isNull();
+        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1))).isEmpty();
         cluster.crash(node(2));
-        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1)))
+        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1)).orElseThrow())
                 .startsWith("nodes and votes can only change with quorum, and 1 of 3 votes are present");
     }
 
@@ -177,7 +178,7 @@ class ReloadTest {
                 Optional.empty(),
                 0);
 
-        assertThat(tally.onSettings(without, new Effects<>())).contains("provider cannot be changed");
+        assertThat(tally.onSettings(without, new Effects<>()).orElseThrow()).contains("provider cannot be changed");
     }
 
     /** Each change is valid when it is requested, but the second one no longer is when it is delivered. */

@@ -112,10 +112,10 @@ class VoteQuorumTableTest {
                 request(cluster, Parameter.NODE_VOTES, node(parts[0]), parts[1], words);
             }
             case "device" ->
-                assertThat(cluster.registerDevice(node(words[1]), DEVICE)).isNull();
+                assertThat(cluster.registerDevice(node(words[1]), DEVICE)).isEmpty();
             case "poll" ->
                 assertThat(cluster.pollDevice(node(words[1]), DEVICE, words[2].equals("yes")))
-                        .isNull();
+                        .isEmpty();
             default -> throw new IllegalArgumentException(line);
         }
     }

@@ -24,6 +24,7 @@ import io.totemic.totem.link.EpochKeeper;
 import io.totemic.totem.link.FramePublisher;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -151,15 +152,15 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
     }
 
     private Behavior<ProtocolMessage> onLoad(final Rekeying.Load load) {
-        final String refusal = core.onLoad(load.key().keyId(), effects);
-        if (refusal == null) {
+        final Optional<String> refusal = core.onLoad(load.key().keyId(), effects);
+        if (refusal.isEmpty()) {
             ring.load(load.key());
         }
         load.replyTo()
                 .tell(
-                        refusal == null
+                        refusal.isEmpty()
                                 ? new KeyChange.Made(core.state(), NodeSet.EMPTY)
-                                : new KeyChange.Refused(refusal));
+                                : new KeyChange.Refused(refusal.get()));
         return applied();
     }
 

@@ -162,22 +162,22 @@ public final class KeyAgreement {
      * An operator gives this node a second key. If it is not refused, frames that are sealed with it must be accepted
      * before the effects are applied.
      *
-     * @return why it is not loaded, null if it is
+     * @return why it is not loaded, empty if it is
      */
-    public String onLoad(final int keyId, final Effects<KeyEffect> out) {
+    public Optional<String> onLoad(final int keyId, final Effects<KeyEffect> out) {
         if (live.contains(keyId)) {
-            return name(keyId) + " is already loaded";
+            return Optional.of(name(keyId) + " is already loaded");
         }
         if (keyId == state.retired()) {
-            return name(keyId) + " was retired, must be a new key";
+            return Optional.of(name(keyId) + " was retired, must be a new key");
         }
         if (live.size() == KeyRing.LIVE_MAX) {
-            return "keys " + names(live) + " are loaded, one of them must be retired first";
+            return Optional.of("keys " + names(live) + " are loaded, one of them must be retired first");
         }
         live.add(keyId);
         out.add(new KeyEffect.Log(false, "loaded " + name(keyId) + ", frames are sealed with " + name(state.active())));
         tell(out);
-        return null;
+        return Optional.empty();
     }
 
     /** An operator wants all members to seal with this key. */

@@ -192,13 +192,14 @@ class KeyAgreementTest {
         startAll();
         load(1, 2, 3);
         final Node node = nodes.get(NodeId.of(1));
-        assertThat(node.core.onLoad(THIRD, node.effects))
+        assertThat(node.core.onLoad(THIRD, node.effects).orElseThrow())
                 .isEqualTo("keys a000 and b000 are loaded, one of them must be retired first");
-        assertThat(node.core.onLoad(NEW, node.effects)).isEqualTo("key b000 is already loaded");
+        assertThat(node.core.onLoad(NEW, node.effects).orElseThrow()).isEqualTo("key b000 is already loaded");
         activate(1, NEW);
         retire(1, OLD);
-        assertThat(node.core.onLoad(OLD, node.effects)).isEqualTo("key a000 was retired, must be a new key");
-        assertThat(node.core.onLoad(THIRD, node.effects)).isNull();
+        assertThat(node.core.onLoad(OLD, node.effects).orElseThrow())
+                .isEqualTo("key a000 was retired, must be a new key");
+        assertThat(node.core.onLoad(THIRD, node.effects)).isEmpty();
     }
 
     @Test
@@ -337,7 +338,7 @@ class KeyAgreementTest {
     private void load(final int... of) {
         for (final int node : of) {
             final Node at = nodes.get(NodeId.of(node));
-            assertThat(at.core.onLoad(NEW, at.effects)).isNull();
+            assertThat(at.core.onLoad(NEW, at.effects)).isEmpty();
             at.apply();
         }
         deliver(membersNow());
