@@ -77,11 +77,6 @@ public final class Cpg {
                 final CompletableFuture<GroupMember> joined) {
             return new Join(group, events -> events.forEach(listener::tell), listener, windowBytes, joined);
         }
-
-        /** The same join for a member in another process of this host; 0 for one in this JVM. */
-        public Join ofProcess(final int newProcessId) {
-            return new Join(group, listener, owner, windowBytes, newProcessId, joined);
-        }
     }
 
     /**

@@ -38,13 +38,14 @@ final class PlayedQuorum implements Quorum {
     private static final NodeId SELF = NodeId.of(1);
     private static final NodeSet NODES = NodeSet.of(SELF, NodeId.of(2), NodeId.of(3), NodeId.of(4));
 
-    private final RingTally tally = new RingTally(settings(SELF));
+    private final RingTally tally = new RingTally(settings(SELF), Optional.empty());
     private final LeaseTerm lease = new LeaseTerm(() -> 0);
 
     PlayedQuorum() {
         final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         for (final NodeId node : NODES) {
-            contributions.put(node, contribution(node.equals(SELF) ? tally : new RingTally(settings(node))));
+            contributions.put(
+                    node, contribution(node.equals(SELF) ? tally : new RingTally(settings(node), Optional.empty())));
         }
         tally.onSynchronised(contributions, new Effects<>());
         lease.publish(new LeaseValue(LeaseValue.NONE.basis(), true, 250_000_000));

@@ -7,10 +7,7 @@ package io.totemic.membership;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -39,24 +36,12 @@ public final class FileRingIdStore implements RingIdStore {
     private boolean isWriting;
 
     /**
-     * Creates a store in {@code directory}, which is created if it does not exist.
+     * Creates a store among these files.
      *
      * @param blocking executes the writes
      * @param timeOfDayMs time in ms since a fixed date. Sequences increase by less than one per ms, so it is ahead of
      *     all of them
-     * @throws UncheckedIOException if the directory cannot be created
      */
-    public FileRingIdStore(
-            final Path directory, final NodeId node, final Executor blocking, final LongSupplier timeOfDayMs) {
-        this(StateFiles.in(directory), node, blocking, timeOfDayMs);
-        try {
-            Files.createDirectories(directory);
-        } catch (final IOException e) {
-            throw new UncheckedIOException("state directory " + directory + " cannot be created: " + e.getMessage(), e);
-        }
-    }
-
-    /** The same among these files. */
     public FileRingIdStore(
             final StateFiles files, final NodeId node, final Executor blocking, final LongSupplier timeOfDayMs) {
         this.timeOfDayMs = timeOfDayMs;

@@ -26,7 +26,7 @@ final class FileRingIdStoreTest {
     @Test
     void shouldKeepTheYoungestSequenceWithOneWriteAtATime() {
         final List<Runnable> writes = new ArrayList<>();
-        final FileRingIdStore store = new FileRingIdStore(directory, NODE, writes::add, () -> 0);
+        final FileRingIdStore store = new FileRingIdStore(StateFiles.in(directory), NODE, writes::add, () -> 0);
         final List<Throwable> failures = new ArrayList<>();
         store.persist(5, failures::add);
         store.persist(9, failures::add);
@@ -37,14 +37,14 @@ final class FileRingIdStoreTest {
         writes.get(1).run();
 
         assertThat(failures).containsExactly(null, null, null);
-        assertThat(new FileRingIdStore(directory, NODE, Runnable::run, () -> 0).load())
+        assertThat(new FileRingIdStore(StateFiles.in(directory), NODE, Runnable::run, () -> 0).load())
                 .isEqualTo(9);
     }
 
     /** Without a file the used ids are unknown, but the time of day is ahead of all of them. */
     @Test
     void shouldBeginAtTheTimeOfDayWithoutAFile() throws IOException {
-        final FileRingIdStore store = new FileRingIdStore(directory, NODE, Runnable::run, () -> 4_711);
+        final FileRingIdStore store = new FileRingIdStore(StateFiles.in(directory), NODE, Runnable::run, () -> 4_711);
         assertThat(store.load()).isEqualTo(4_711);
 
         Files.write(directory.resolve("ringid_" + NODE), new byte[3]);
@@ -57,7 +57,7 @@ final class FileRingIdStoreTest {
     @Test
     void shouldKeepASequenceOnBothSidesOfEachLimit() {
         for (final long limit : new long[] {Long.MIN_VALUE, 0}) {
-            final FileRingIdStore store = new FileRingIdStore(directory, NODE, Runnable::run, () -> 0);
+            final FileRingIdStore store = new FileRingIdStore(StateFiles.in(directory), NODE, Runnable::run, () -> 0);
             store.persist(limit - 2, failure -> assertThat(failure).isNull());
             assertThat(store.load()).isEqualTo(limit - 2);
 
@@ -69,7 +69,7 @@ final class FileRingIdStoreTest {
     /** A directory in the place of the second file refuses it, as a full disk does. */
     @Test
     void shouldOverwriteItsFileIfNoOtherCanBeCreated() throws IOException {
-        final FileRingIdStore store = new FileRingIdStore(directory, NODE, Runnable::run, () -> 0);
+        final FileRingIdStore store = new FileRingIdStore(StateFiles.in(directory), NODE, Runnable::run, () -> 0);
         store.requireWritable();
         Files.createDirectory(directory.resolve("ringid_1.next"));
         final List<Throwable> failures = new ArrayList<>();

@@ -231,17 +231,6 @@ public final class PendingCalls {
         return sendIf(true, call, send);
     }
 
-    /** The same, but an interrupt does not end the wait, and the thread keeps its place in line. */
-    public <T> Reply<T> callBlockingUninterruptibly(
-            final long bytes, final Deadline deadline, final Fallback<T> fallback, final Consumer<Call<T>> send) {
-        final Call<T> call = new Call<>(new Reply<>(), bytes, fallback, true);
-        if (!admitOrQueue(call)) {
-            deadline.awaitUninterruptibly(call.isAdmitted);
-            return sendIf(leaveLine(call), call, send);
-        }
-        return sendIf(true, call, send);
-    }
-
     /**
      * Like {@link #callBlocking}, but beyond the limits, which the number of threads replaces. For calls that may wait
      * for other callers: if those had to wait for room, each would wait for the other.

@@ -79,20 +79,17 @@ final class BlockingCallsTest {
     }
 
     @Test
-    void shouldEndOnlyAnInterruptibleWaitAtAnInterrupt() throws Exception {
+    void shouldEndOnlyTheWaitOfTheInterruptedThread() throws Exception {
         assertThat(calls.call(ALL_ROOM, CAUSE, sent::add)).isNotDone();
         final Waiter gone = waiting(this::callForEver);
-        final Waiter stays = waiting(() -> calls.callBlockingUninterruptibly(1, Deadline.NEVER, CAUSE, sent::add)
-                        .join()
-                + Thread.interrupted());
+        final Waiter stays = waiting(this::callForEver);
 
         gone.thread.interrupt();
-        stays.thread.interrupt();
 
         assertThatThrownBy(gone.result::get).hasCauseInstanceOf(InterruptedException.class);
         sent.remove().answer(() -> "first");
-        sent.take().answer(() -> "interrupted: ");
-        assertThat(stays.result.get()).isEqualTo("interrupted: true");
+        sent.take().answer(() -> "second");
+        assertThat(stays.result.get()).isEqualTo("second");
     }
 
     @Test

@@ -20,11 +20,9 @@ final class KeysFacade implements Keys {
 
     private static final KeyChange CLEAR = new KeyChange.Refused("frames are not encrypted (totem.secauth: off)");
 
-    private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final NodeRequests requests;
 
-    KeysFacade(final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors, final NodeRequests requests) {
-        this.protocolActors = protocolActors;
+    KeysFacade(final NodeRequests requests) {
         this.requests = requests;
     }
 
@@ -50,10 +48,11 @@ final class KeysFacade implements Keys {
     }
 
     private <T> CompletionStage<T> ask(final Function<ActorRef<T>, Rekeying.Command> question, final T withoutKeys) {
-        return protocolActors.thenCompose(known -> known.keys().isEmpty()
-                ? CompletableFuture.completedFuture(withoutKeys)
-                : requests.<T>ask(
-                        "totemic-keys-question",
-                        (started, asker) -> started.keys().orElseThrow().tell(question.apply(asker))));
+        return requests.protocolActors()
+                .thenCompose(known -> known.keys().isEmpty()
+                        ? CompletableFuture.completedFuture(withoutKeys)
+                        : requests.<T>ask(
+                                "totemic-keys-question",
+                                (started, asker) -> started.keys().orElseThrow().tell(question.apply(asker))));
     }
 }

@@ -82,9 +82,9 @@ public final class NodeFacade implements TotemicNode {
         this.terminated = terminated;
         futures = new NodeFutures(application, resources.users());
         requests = new NodeRequests(protocolActors, futures);
-        quorum = new QuorumFacade(self, protocolActors, requests);
+        quorum = new QuorumFacade(self, requests);
         services = new ServicesFacade(protocolActors, requests, quorum, application, resources);
-        keys = new KeysFacade(protocolActors, requests);
+        keys = new KeysFacade(requests);
         final CompletionStage<NodeGuardian.ProtocolActors> start = protocolActors;
         start.thenCompose(started -> {
                     services.users().onEnd(() -> started.sends().close(futures::callBack));
@@ -161,7 +161,7 @@ public final class NodeFacade implements TotemicNode {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(listener, "listener");
         return NodeRequests.leavingIfAbandoned(
-                request(send)
+                requests.request(send)
                         .thenCombine(
                                 protocolActors,
                                 (member, started) ->
@@ -171,12 +171,12 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     public CompletionStage<SortedMap<String, List<GroupMember>>> groups() {
-        return request((started, groups) -> started.cpg().tell(new Cpg.GetGroups(groups)));
+        return requests.request((started, groups) -> started.cpg().tell(new Cpg.GetGroups(groups)));
     }
 
     @Override
     public CompletionStage<CpgCounters> groupCounters() {
-        return request((started, counters) -> started.cpg().tell(new Cpg.GetCounters(counters)));
+        return requests.request((started, counters) -> started.cpg().tell(new Cpg.GetCounters(counters)));
     }
 
     @Override
@@ -227,7 +227,7 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     public CompletionStage<ClusterView> view() {
-        return request((started, view) -> started.guardian().tell(new NodeGuardian.GetView(view)));
+        return requests.request((started, view) -> started.guardian().tell(new NodeGuardian.GetView(view)));
     }
 
     @Override
@@ -276,13 +276,5 @@ public final class NodeFacade implements TotemicNode {
         // Callbacks of a future run last to first, and one of the caller must not hold up the end of all other calls.
         return terminated.minimalCompletionStage().whenComplete((done, failure) -> services.users()
                 .end());
-    }
-
-    /**
-     * Sends a request once the node has started. Fails with the exception of the start if the node could not be
-     * started.
-     */
-    private <T> CompletionStage<T> request(final BiConsumer<NodeGuardian.ProtocolActors, CompletableFuture<T>> send) {
-        return requests.request(send);
     }
 }

@@ -149,31 +149,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             EndedNodes ended,
             QuorumLease lease,
             Optional<ActorRef<Rekeying.Command>> keys,
-            ActorRef<Reloading.Command> reloads) {
-
-        /** For a node that knows of no node that has ended. */
-        public ProtocolActors(
-                final ActorRef<Command> guardian,
-                final ActorRef<Cpg.Command> cpg,
-                final SendLine sends,
-                final ActorRef<VoteQuorum.Command> votequorum,
-                final Duration takeoverDelay,
-                final QuorumLease lease,
-                final Optional<ActorRef<Rekeying.Command>> keys,
-                final ActorRef<Reloading.Command> reloads) {
-            this(
-                    guardian,
-                    cpg,
-                    sends,
-                    votequorum,
-                    () -> takeoverDelay,
-                    () -> takeoverDelay,
-                    new EndedNodes(),
-                    lease,
-                    keys,
-                    reloads);
-        }
-    }
+            ActorRef<Reloading.Command> reloads) {}
 
     private static final Logger LOG = NodeLoggers.get("totemic.CFG");
 
@@ -330,9 +306,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 membership,
                 trackerCommands,
                 holderCommands,
-                votequorum.narrow());
+                votequorum.narrow(),
+                runtime.probe()::paused,
+                thrown -> failStop.fail("ring loop", thrown));
         runtime.lateTurnNs().accept(settings.lateTurnNs());
-        runtime.attach().accept(new NodeDuty(frames, failStop, runtime.probe()));
+        runtime.attach().accept(frames);
         votequorum.tell(
                 new VoteQuorum.Subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, this::onVerdict)));
         publisher.notifyNodes(settings.nodelist());

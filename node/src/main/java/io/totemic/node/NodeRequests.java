@@ -14,14 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Sends requests to the protocol actors once the node has started, and ends those that it leaves unanswered. */
-final class NodeRequests {
-    private final CompletionStage<NodeGuardian.ProtocolActors> protocolActors;
-    private final NodeFutures futures;
-
-    NodeRequests(final CompletionStage<NodeGuardian.ProtocolActors> protocolActors, final NodeFutures futures) {
-        this.protocolActors = protocolActors;
-        this.futures = futures;
-    }
+record NodeRequests(CompletionStage<NodeGuardian.ProtocolActors> protocolActors, NodeFutures futures) {
 
     /** Fails with the exception of the start if the node could not be started. */
     <T> CompletionStage<T> request(final BiConsumer<NodeGuardian.ProtocolActors, CompletableFuture<T>> send) {

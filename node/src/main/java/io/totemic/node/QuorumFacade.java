@@ -27,22 +27,18 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** Sends requests to the votequorum actor. Each answer goes to a temporary actor, off the ring loop. */
 final class QuorumFacade implements Quorum {
 
-    private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final NodeRequests requests;
     private final Supplier<NodeId> self;
 
-    QuorumFacade(
-            final Supplier<NodeId> self,
-            final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
-            final NodeRequests requests) {
+    QuorumFacade(final Supplier<NodeId> self, final NodeRequests requests) {
+
         this.self = self;
-        this.protocolActors = protocolActors;
         this.requests = requests;
     }
 
     @Override
     public CompletionStage<QuorumLease> lease() {
-        return protocolActors.thenApply(NodeGuardian.ProtocolActors::lease);
+        return requests.protocolActors().thenApply(NodeGuardian.ProtocolActors::lease);
     }
 
     @Override
@@ -56,7 +52,7 @@ final class QuorumFacade implements Quorum {
     }
 
     CompletionStage<Done> tell(final VoteQuorum.Command command) {
-        return protocolActors.thenApply(started -> {
+        return requests.protocolActors().thenApply(started -> {
             started.votequorum().tell(command);
             return Done.getInstance();
         });
@@ -80,7 +76,7 @@ final class QuorumFacade implements Quorum {
 
     @Override
     public CompletionStage<Done> reload(final ClusterConfig config) {
-        return protocolActors
+        return requests.protocolActors()
                 .thenCompose(started -> this.<VoteQuorum.ReloadAnswer>ask(
                         replyTo -> new VoteQuorum.Reload(NodeSettings.quorumSettings(config, self.get()), replyTo)))
                 .thenApply(answer -> {
@@ -93,7 +89,7 @@ final class QuorumFacade implements Quorum {
 
     /** See {@link io.totemic.spi.NodeServices#refusalOf}. */
     CompletionStage<Optional<String>> refusalOf(final ClusterConfig next) {
-        return protocolActors
+        return requests.protocolActors()
                 .thenCompose(started -> this.<VoteQuorum.ReloadAnswer>ask(
                         replyTo -> new VoteQuorum.CheckReload(NodeSettings.quorumSettings(next, self.get()), replyTo)))
                 .thenApply(VoteQuorum.ReloadAnswer::refusal);

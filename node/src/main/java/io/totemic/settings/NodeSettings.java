@@ -86,11 +86,6 @@ public record NodeSettings(
         public Protection {
             keys = List.copyOf(keys);
         }
-
-        /** With one key and no stored key change. */
-        public Protection(final ClusterKey key, final CipherSuite suite, final CryptoModel model) {
-            this(List.of(key), KeyState.NONE, suite, model);
-        }
     }
 
     /**
@@ -375,54 +370,6 @@ public record NodeSettings(
                 membership,
                 totem,
                 quorum,
-                groups,
-                isFenced,
-                links,
-                silenceNs);
-    }
-
-    /** A copy with other settings of the membership protocol. */
-    public NodeSettings with(final MembershipSettings newMembership) {
-        return new NodeSettings(
-                self,
-                configured,
-                clusterId,
-                protection,
-                newMembership,
-                totem,
-                quorum,
-                groups,
-                isFenced,
-                links,
-                silenceNs);
-    }
-
-    /** A copy with other settings of message ordering. */
-    public NodeSettings with(final TotemSettings newTotem) {
-        return new NodeSettings(
-                self,
-                configured,
-                clusterId,
-                protection,
-                membership,
-                newTotem,
-                quorum,
-                groups,
-                isFenced,
-                links,
-                silenceNs);
-    }
-
-    /** A copy with other settings of votequorum. */
-    public NodeSettings with(final VoteQuorumSettings newQuorum) {
-        return new NodeSettings(
-                self,
-                configured,
-                clusterId,
-                protection,
-                membership,
-                totem,
-                newQuorum,
                 groups,
                 isFenced,
                 links,

@@ -7,6 +7,7 @@ package io.totemic.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.MembershipSettings;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.time.Duration;
@@ -18,7 +19,15 @@ class ConsensusChangeTest {
 
     private static MembershipSettings settings(final long consensusNs) {
         return new MembershipSettings(
-                new NodeId(1), NodeSet.of(new NodeId(1)), consensusNs * 5 / 6, 100, 50, 0, consensusNs, 200);
+                new NodeId(1),
+                NodeSet.of(new NodeId(1)),
+                consensusNs * 5 / 6,
+                100,
+                50,
+                0,
+                consensusNs,
+                200,
+                Capabilities.OWN);
     }
 
     @Test

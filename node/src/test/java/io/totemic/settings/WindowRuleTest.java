@@ -10,6 +10,7 @@ import io.totemic.aeron.AeronLinkSettings;
 import io.totemic.aeron.DataDestination;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkPlan;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.agrona.BitUtil;
@@ -126,8 +127,7 @@ class WindowRuleTest {
         addresses.put(NodeId.of(1), "127.0.0.1");
         return new AeronLinkSettings(
                 NodeId.of(1),
-                addresses,
-                6605,
+                LinkPlan.of(6605, addresses),
                 netmtu,
                 windowBytes,
                 new DataDestination.MultiDestination(),

@@ -319,7 +319,7 @@ class VoteQuorumActorTest {
         final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         for (final NodeId node : BOTH) {
             final Effects<QuorumEffect> effects = new Effects<>();
-            new RingTally(settings(node, TallyModes.PLAIN)).onConfiguration(REGULAR, 0, effects);
+            new RingTally(settings(node, TallyModes.PLAIN), Optional.empty()).onConfiguration(REGULAR, 0, effects);
             contributions.put(node, ((QuorumEffect.Contribute) effects.asList().get(0)).contribution());
         }
         return new ServiceEvent.Synchronised(REGULAR, BOTH, contributions, null);

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -16,6 +17,7 @@ import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.crypto.CryptoModel;
 import io.totemic.protocol.crypto.EncryptedFrames;
 import io.totemic.protocol.message.Join;
+import io.totemic.protocol.message.KeyState;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.settings.NodeSettings;
@@ -145,7 +147,8 @@ final class Attacker {
 
     /** How the nodes of an attacked cluster protect their frames. */
     static NodeSettings.Protection protection() {
-        return new NodeSettings.Protection(CLUSTER_KEY, CipherSuite.AES_256_GCM, CryptoModel.JDK);
+        return new NodeSettings.Protection(
+                List.of(CLUSTER_KEY), KeyState.NONE, CipherSuite.AES_256_GCM, CryptoModel.JDK);
     }
 
     /** Notes that a node was started. */
@@ -278,7 +281,13 @@ final class Attacker {
         final EnvelopeId id = EnvelopeId.of(model.sent().frame());
         final NodeId inTheNameOf = new NodeId(id.transmitter());
         final TotemMessage message = random.nextBoolean()
-                ? new Join(inTheNameOf, NodeSet.of(inTheNameOf), NodeSet.EMPTY, random.nextInt(1000), true)
+                ? new Join(
+                        inTheNameOf,
+                        NodeSet.of(inTheNameOf),
+                        NodeSet.EMPTY,
+                        random.nextInt(1000),
+                        true,
+                        Capabilities.NONE)
                 : new MergeDetect(inTheNameOf, new RingId(inTheNameOf, random.nextInt(1000)));
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[EnvelopeCodec.OVERHEAD + 1000]);
         final EnvelopeCodec codec = protection == null

@@ -229,8 +229,9 @@ final class FurtherMembers {
         joined.thenAccept(log::joined);
         // Every other member of a node belongs to a process of its host, and some processes are in several groups.
         final int count = host.members.size();
-        cpg.tell(Cpg.Join.of(group, member.recorder.narrow(), join.windowBytes(), joined)
-                .ofProcess(count % 2 == 0 ? FIRST_PROCESS + count / 4 : 0));
+        final Cpg.Join ofActor = Cpg.Join.of(group, member.recorder.narrow(), join.windowBytes(), joined);
+        final int processId = count % 2 == 0 ? FIRST_PROCESS + count / 4 : 0;
+        cpg.tell(new Cpg.Join(group, ofActor.listener(), ofActor.owner(), join.windowBytes(), processId, joined));
         host.node.wake();
     }
 

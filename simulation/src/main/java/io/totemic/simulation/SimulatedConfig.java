@@ -117,8 +117,8 @@ final class SimulatedConfig {
     static List<NodeSettings> nodeSettings(final ClusterConfig config, final CpgSettings groups, final int initialSeq) {
         return config.nodeList().nodeIds().stream()
                 .map(node -> NodeSettings.of(config, node, SimulatedNode.MAX_FRAME_BYTES))
-                .map(settings -> settings.with(settings.totem().beginningBehind(initialSeq))
-                        .with(groups))
+                .map(settings ->
+                        ChangedSettings.beginningBehind(settings, initialSeq).with(groups))
                 .toList();
     }
 

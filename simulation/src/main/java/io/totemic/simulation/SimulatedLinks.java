@@ -12,7 +12,6 @@ import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.Links;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -92,13 +91,8 @@ final class SimulatedLinks implements Links {
     }
 
     @Override
-    public void change(final SortedMap<NodeId, String> addresses) {
-        peers = NodeSet.copyOf(addresses.keySet()).minus(self);
-    }
-
-    @Override
     public void change(final LinkPlan plan) {
-        change(plan.addressesOn(plan.first().number()));
+        peers = NodeSet.copyOf(plan.nodes().keySet()).minus(self);
         failover.change(plan.links(), peers);
     }
 

@@ -332,9 +332,9 @@ final class SimulatedNodes {
 
     private static NodeSettings settingsOf(final Place place) {
         final NodeSettings read = place.host == null
-                ? place.settings.with(place.file.quorum())
+                ? ChangedSettings.with(place.settings, place.file.quorum())
                 : place.settings.changedTo(place.host.config());
-        final NodeSettings settings = read.with(read.membership().with(place.capabilities));
+        final NodeSettings settings = ChangedSettings.with(read, place.capabilities);
         return settings.protection().isPresent() ? settings.with(place.keys.protection()) : settings;
     }
 

@@ -86,13 +86,9 @@ public final class ClosedGroups {
     /**
      * Creates a member, which belongs to the group as soon as its join is delivered.
      *
+     * @param processId the process of the member on this host; 0 for this JVM
      * @param windowBytes how far the member may be behind; 0 if it does not report how far it is
      */
-    public GroupMember onJoin(final String group, final long windowBytes, final Effects<CpgEffect> out) {
-        return onJoin(group, 0, windowBytes, out);
-    }
-
-    /** The same for a member in another process of this host; 0 for one in this JVM. */
     public GroupMember onJoin(
             final String group, final int processId, final long windowBytes, final Effects<CpgEffect> out) {
         final LocalMember local = locals.add(group, processId, windowBytes);

@@ -63,7 +63,7 @@ final class GroupsDriver implements CpgEffect.Handler {
 
     /** A member of {@code group} on node 1 whose join has been delivered. */
     GroupMember join(final String group, final long windowBytes) {
-        final GroupMember member = groups.onJoin(group, windowBytes, out);
+        final GroupMember member = groups.onJoin(group, 0, windowBytes, out);
         apply();
         deliverAll();
         return member;

@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.agrona.BitUtil;
 
 /**
@@ -68,31 +67,9 @@ public record AeronLinkSettings(
         }
     }
 
-    /** Settings with link 0 alone. */
-    public AeronLinkSettings(
-            final NodeId self,
-            final SortedMap<NodeId, String> addresses,
-            final int port,
-            final int netmtuBytes,
-            final int windowBytes,
-            final DataDestination dataDestination,
-            final Optional<Path> driverDirectory) {
-        this(self, LinkPlan.of(port, addresses), netmtuBytes, windowBytes, dataDestination, driverDirectory);
-    }
-
     /** These settings with other nodes and links. */
     AeronLinkSettings with(final LinkPlan newPlan) {
         return new AeronLinkSettings(self, newPlan, netmtuBytes, windowBytes, dataDestination, driverDirectory);
-    }
-
-    /** UDP port of the lowest link. */
-    int port() {
-        return plan.first().port();
-    }
-
-    /** The nodes on the lowest link. */
-    SortedMap<NodeId, String> addresses() {
-        return plan.addressesOn(plan.first().number());
     }
 
     /** Maximum length of a data frame in bytes. */

@@ -31,7 +31,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -147,11 +146,6 @@ public final class AeronLinks implements Links {
             }
         }
         awaited.grow(addresses.numbers());
-    }
-
-    @Override
-    public void change(final SortedMap<NodeId, String> addresses) {
-        change(LinkPlan.of(settings.port(), addresses));
     }
 
     @Override

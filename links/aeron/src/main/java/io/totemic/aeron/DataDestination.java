@@ -25,11 +25,6 @@ public sealed interface DataDestination {
      */
     record Multicast(String group, int port, int ttl) implements DataDestination {
 
-        /** A group within one subnet. */
-        public Multicast(final String group, final int port) {
-            this(group, port, 1);
-        }
-
         InetSocketAddress address() {
             return new InetSocketAddress(AeronLinkSettings.resolve(group), port);
         }

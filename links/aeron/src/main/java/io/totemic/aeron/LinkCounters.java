@@ -67,11 +67,6 @@ public final class LinkCounters {
         return values.get(counter).getOpaque();
     }
 
-    /** Data frames sent and received; the loop stays awake while this grows. Called by any thread. */
-    public long dataFrames() {
-        return get(Counter.DATA_SENT) + get(Counter.DATA_RECEIVED);
-    }
-
     void increment(final Counter counter) {
         final AtomicLong value = values.get(counter);
         value.setOpaque(value.getPlain() + 1);

@@ -40,24 +40,4 @@ record LinkHost(
                 DriverDirectory::usableBytes,
                 SegmentationOffload.ofSystem());
     }
-
-    LinkHost with(final NameLookup otherNames) {
-        return new LinkHost(otherNames, interfaces, freeBytes, offload);
-    }
-
-    LinkHost withInterfaceMtuBytes(final int bytes) {
-        return withInterfaces(own -> List.of(new HostInterface("eth0", 2, bytes)));
-    }
-
-    LinkHost withInterfaces(final Function<InetAddress, List<HostInterface>> otherInterfaces) {
-        return new LinkHost(names, otherInterfaces, freeBytes, offload);
-    }
-
-    LinkHost withFreeBytes(final ToLongFunction<Path> otherFreeBytes) {
-        return new LinkHost(names, interfaces, otherFreeBytes, offload);
-    }
-
-    LinkHost with(final SegmentationOffload otherOffload) {
-        return new LinkHost(names, interfaces, freeBytes, otherOffload);
-    }
 }

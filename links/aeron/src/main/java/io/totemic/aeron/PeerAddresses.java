@@ -142,16 +142,11 @@ final class PeerAddresses implements AutoCloseable {
     private Thread lookups;
     private volatile boolean isLoopbackReported;
 
-    /** Looks up literals at once, and starts to look up names. */
-    PeerAddresses(
-            final SortedMap<NodeId, String> addresses,
-            final NodeId self,
-            final int port,
-            final LinkHost.NameLookup names) {
-        this(addresses, self, port, names, List.copyOf(addresses.keySet()));
-    }
-
-    /** The same, where nodes have numbers already: their places in {@code numbered}, which contains this node. */
+    /**
+     * Looks up literals at once, and starts to look up names.
+     *
+     * @param numbered the nodes in the order of their numbers; contains this node
+     */
     PeerAddresses(
             final SortedMap<NodeId, String> addresses,
             final NodeId self,
@@ -191,17 +186,6 @@ final class PeerAddresses implements AutoCloseable {
             lookups.setDaemon(true);
             lookups.start();
         }
-    }
-
-    /** The number of a node, or {@link #UNLISTED}. */
-    int numberOf(final NodeId node) {
-        final Entry[] current = entries;
-        for (int number = 0; number < current.length; number++) {
-            if (current[number].node.equals(node) && current[number].host != null) {
-                return number;
-            }
-        }
-        return UNLISTED;
     }
 
     /** All nodes that have a number, in that order. */

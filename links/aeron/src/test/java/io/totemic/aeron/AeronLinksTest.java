@@ -63,7 +63,8 @@ final class AeronLinksTest {
             assertThat(first.maxFrameBytes()).isEqualTo(1440);
             assertThat(first.counters().get(Counter.DATA_SENT)).isEqualTo(1);
             assertThat(first.counters().get(Counter.CONTROL_SENT)).isEqualTo(2);
-            assertThat(bench.node(2).counters().dataFrames()).isEqualTo(1);
+            assertThat(bench.node(2).counters().get(LinkCounters.Counter.DATA_RECEIVED))
+                    .isEqualTo(1);
         }
     }
 
@@ -345,7 +346,7 @@ final class AeronLinksTest {
 
     @Test
     void shouldCarryDataByMulticast() {
-        try (LinkBench bench = new LinkBench(3, 35424, WINDOW, new Multicast("239.20.90.1", 35425))) {
+        try (LinkBench bench = new LinkBench(3, 35424, WINDOW, new Multicast("239.20.90.1", 35425, 1))) {
             for (int i = 0; i < 100; i++) {
                 bench.node(1).multicastData(LinkBench.frame(i, 1000), 0, 1000);
                 bench.turn();
@@ -359,7 +360,7 @@ final class AeronLinksTest {
     @Test
     void shouldSendDataByUnicastToANodeThatDoesNotReceiveTheGroup() {
         // Node 3 listens at another port, so it receives nothing of the group, and the others nothing of its.
-        final IntFunction<DataDestination> groups = id -> new Multicast("239.20.90.1", id == 3 ? 35419 : 35425);
+        final IntFunction<DataDestination> groups = id -> new Multicast("239.20.90.1", id == 3 ? 35419 : 35425, 1);
         try (LinkBench bench = new LinkBench(3, 35424, WINDOW, 1500, groups, id -> LinkHost.system())) {
             final AtomicReference<LinkState> state = new AtomicReference<>();
             bench.node(1).onState(state::set);
@@ -407,8 +408,8 @@ final class AeronLinksTest {
         for (int node = 1; node <= 384; node++) {
             addresses.put(new NodeId(node), "127.0.0." + node % 250);
         }
-        final AeronLinkSettings most =
-                new AeronLinkSettings(new NodeId(1), addresses, 35428, 29_620, 1 << 20, EACH, Optional.empty());
+        final AeronLinkSettings most = new AeronLinkSettings(
+                new NodeId(1), LinkPlan.of(35428, addresses), 29_620, 1 << 20, EACH, Optional.empty());
 
         assertThat(two.smallTermBytes()).isEqualTo(64 * 1024);
         assertThat(most.smallTermBytes()).isEqualTo(128 * 1024);
@@ -422,7 +423,8 @@ final class AeronLinksTest {
         try (AeronLinks links = new AeronLinks(
                 LinkBench.settings(1, 1, 35421, WINDOW, EACH, Optional.empty())
                         .with(LinkPlan.of(35421, new TreeMap<>(Map.of(NodeId.of(1), "pod")))),
-                LinkHost.system().with((LinkHost.NameLookup) name -> List.of(InetAddress.getByName(answer.get()))))) {
+                LinkHosts.with(LinkHost.system(), (LinkHost.NameLookup)
+                        name -> List.of(InetAddress.getByName(answer.get()))))) {
             links.onState(state::set);
             assertThat(state.get().problem()).contains("198.51.100.3 is not open");
 

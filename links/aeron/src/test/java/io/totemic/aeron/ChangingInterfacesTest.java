@@ -34,7 +34,7 @@ final class ChangingInterfacesTest {
 
     private final AtomicReference<List<HostInterface>> interfaces =
             new AtomicReference<>(List.of(new HostInterface("bond0", 5, 1500)));
-    private final LinkHost host = LinkHost.system().withInterfaces(address -> interfaces.get());
+    private final LinkHost host = LinkHosts.withInterfaces(LinkHost.system(), address -> interfaces.get());
     private final Logger totem = (Logger) LoggerFactory.getLogger("totemic.TOTEM");
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -85,7 +85,7 @@ final class ChangingInterfacesTest {
                 PORT,
                 WINDOW,
                 1500,
-                new Multicast("239.20.91.2", PORT + 1),
+                new Multicast("239.20.91.2", PORT + 1, 1),
                 id -> id == 1 ? host : LinkHost.system())) {
             interfaces.set(List.of(new HostInterface("bond0", 6, 1500)));
             bench.await(() -> isLogged("bond0, the interface of link 0, is back or new"));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.aeron.DataDestination.MultiDestination;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkPlan;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
@@ -70,7 +71,7 @@ final class ChangingPeersTest {
     void shouldLoseNothingWhenAPeerIsAddedAndRemoved() {
         try (LinkBench bench = new LinkBench(4, 35450, WINDOW, new MultiDestination())) {
             for (int id = 1; id <= 3; id++) {
-                bench.node(id).change(addresses(3, 0));
+                bench.node(id).change(LinkPlan.of(35450, addresses(3, 0)));
             }
             sendFor(bench, 3, 50);
             assertThat(bench.data.get(3))
@@ -80,7 +81,7 @@ final class ChangingPeersTest {
                     .isFalse();
 
             for (int id = 1; id <= 3; id++) {
-                bench.node(id).change(addresses(4, 0));
+                bench.node(id).change(LinkPlan.of(35450, addresses(4, 0)));
             }
             sendFor(bench, 3, 300);
             bench.data.get(3).clear();
@@ -99,7 +100,7 @@ final class ChangingPeersTest {
         try (LinkBench bench = new LinkBench(3, 35451, WINDOW, new MultiDestination())) {
             sendFor(bench, 3, 50);
             for (final int id : new int[] {1, 2, 3}) {
-                bench.node(id).change(addresses(3, 2));
+                bench.node(id).change(LinkPlan.of(35451, addresses(3, 2)));
                 sendFor(bench, 3, 50);
             }
             sendFor(bench, 3, 300);
@@ -117,7 +118,7 @@ final class ChangingPeersTest {
         try (LinkBench bench = new LinkBench(3, 35453, WINDOW, new MultiDestination())) {
             for (final int moved : new int[] {2, 0, 2, 0}) {
                 for (int id = 1; id <= 3; id++) {
-                    bench.node(id).change(addresses(3, moved));
+                    bench.node(id).change(LinkPlan.of(35453, addresses(3, moved)));
                 }
                 bench.turnFor(20);
                 sendFor(bench, 3, 50);

@@ -7,6 +7,7 @@ package io.totemic.aeron;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,13 +85,13 @@ final class LinkBench implements AutoCloseable {
             addresses.put(new NodeId(id), "127.0.0." + id);
         }
         return new AeronLinkSettings(
-                new NodeId(self), addresses, port, netmtuBytes, windowBytes, destination, directory);
+                new NodeId(self), LinkPlan.of(port, addresses), netmtuBytes, windowBytes, destination, directory);
     }
 
     static AeronLinks alone(final int port, final Optional<Path> directory, final ToLongFunction<Path> freeBytes) {
         return new AeronLinks(
                 settings(1, 2, port, 100_000, new DataDestination.MultiDestination(), directory),
-                LinkHost.system().withFreeBytes(freeBytes));
+                LinkHosts.withFreeBytes(LinkHost.system(), freeBytes));
     }
 
     AeronLinks node(final int id) {

@@ -66,7 +66,8 @@ final class PeerAddressesTest {
         for (final String host : hosts) {
             nodes.put(NodeId.of(nodes.size() + 1), host);
         }
-        final PeerAddresses addresses = new PeerAddresses(nodes, NodeId.of(1), PORT, this::lookUp);
+        final PeerAddresses addresses =
+                new PeerAddresses(nodes, NodeId.of(1), PORT, this::lookUp, List.copyOf(nodes.keySet()));
         addresses.awaitFirst(TimeUnit.SECONDS.toMillis(10));
         return addresses;
     }

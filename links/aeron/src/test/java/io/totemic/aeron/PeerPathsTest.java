@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.aeron.LinkCounters.Counter;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.LinkPlan;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -82,13 +83,12 @@ final class PeerPathsTest {
         return new AeronLinks(
                 new AeronLinkSettings(
                         new NodeId(self),
-                        addresses,
-                        PORT,
+                        LinkPlan.of(PORT, addresses),
                         29_620,
                         1024 * 1024,
                         new DataDestination.MultiDestination(),
                         Optional.empty()),
-                host.withInterfaceMtuBytes(9000));
+                LinkHosts.withInterfaceMtuBytes(host, 9000));
     }
 
     private static void shouldDeliverOver(final int carriedBytes, final LinkHost host, final int expectedBytes)
@@ -130,7 +130,7 @@ final class PeerPathsTest {
 
     @Test
     void shouldSendNothingThatIsTooLongForThePathWithoutOffload() throws IOException {
-        shouldDeliverOver(1372, LinkHost.system().with(SegmentationOffload.NONE), 1344);
+        shouldDeliverOver(1372, LinkHosts.with(LinkHost.system(), SegmentationOffload.NONE), 1344);
     }
 
     @Test

@@ -164,7 +164,8 @@ final class RingOfLinks implements LoopDuty {
 
     @Override
     public long dataFrames() {
-        return links.counters().dataFrames();
+        return links.counters().get(LinkCounters.Counter.DATA_SENT)
+                + links.counters().get(LinkCounters.Counter.DATA_RECEIVED);
     }
 
     @Override

@@ -59,7 +59,7 @@ final class SegmentationOffloadTest {
     @Test
     void shouldGoOnWhereTheKernelRefusesEverythingWhileASegmentLengthIsSet() {
         requireOffload();
-        final LinkHost host = LinkHost.system().withInterfaceMtuBytes(SEGMENT + 28);
+        final LinkHost host = LinkHosts.withInterfaceMtuBytes(LinkHost.system(), SEGMENT + 28);
         try (LinkBench bench =
                 new LinkBench(3, 35435, WINDOW, NETMTU, new DataDestination.MultiDestination(), id -> host)) {
             bench.await(() -> bench.links.stream().allMatch(link -> link.port().datagramBytes() == SEGMENT));
@@ -84,9 +84,14 @@ final class SegmentationOffloadTest {
     }
 
     private static long carry(final int port, final IntFunction<SegmentationOffload> offload, final int segmentBytes) {
-        final LinkHost host = LinkHost.system().withInterfaceMtuBytes(segmentBytes + 28);
+        final LinkHost host = LinkHosts.withInterfaceMtuBytes(LinkHost.system(), segmentBytes + 28);
         try (LinkBench bench = new LinkBench(
-                3, port, WINDOW, NETMTU, new DataDestination.MultiDestination(), id -> host.with(offload.apply(id)))) {
+                3,
+                port,
+                WINDOW,
+                NETMTU,
+                new DataDestination.MultiDestination(),
+                id -> LinkHosts.with(host, offload.apply(id)))) {
             bench.await(() -> bench.links.stream().allMatch(link -> link.port().datagramBytes() == segmentBytes));
             return check(bench);
         }

@@ -24,8 +24,8 @@ class SessionIdsTest {
         final TreeMap<NodeId, String> hosts = new TreeMap<>();
         NODES.forEach(node -> hosts.put(node, "127.0.0.1"));
         final SessionIds sessions = new SessionIds(self, seed);
-        try (PeerAddresses addresses =
-                new PeerAddresses(hosts, self, 5405, host -> List.of(InetAddress.getByName(host)))) {
+        try (PeerAddresses addresses = new PeerAddresses(
+                hosts, self, 5405, host -> List.of(InetAddress.getByName(host)), List.copyOf(hosts.keySet()))) {
             sessions.change(addresses);
         }
         return sessions;

@@ -42,19 +42,6 @@ public record MembershipSettings(
         }
     }
 
-    /** Settings of a node with the capabilities of this build. */
-    public MembershipSettings(
-            final NodeId self,
-            final NodeSet configured,
-            final long tokenNs,
-            final long tokenRetransmitNs,
-            final long joinNs,
-            final long sendJoinNs,
-            final long consensusNs,
-            final long mergeNs) {
-        this(self, configured, tokenNs, tokenRetransmitNs, joinNs, sendJoinNs, consensusNs, mergeNs, Capabilities.OWN);
-    }
-
     /** These settings with other capabilities. */
     public MembershipSettings with(final Capabilities newCapabilities) {
         return new MembershipSettings(

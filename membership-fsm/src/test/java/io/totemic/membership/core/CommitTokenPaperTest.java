@@ -110,10 +110,16 @@ class CommitTokenPaperTest {
         final MemberEntry own = driver.lastToken().entries().get(0);
 
         driver.commitToken(new CommitToken(
-                node(2), 3, attempt, 2, nodes(1, 2), Arrays.asList(entry(OLD, 9, true), entry(OLD, 9, true))));
+                node(2),
+                3,
+                attempt,
+                2,
+                nodes(1, 2),
+                Arrays.asList(entry(OLD, 9, true), entry(OLD, 9, true)),
+                Capabilities.NONE));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
-        driver.commitToken(
-                new CommitToken(node(2), 3, attempt, 2, nodes(1, 2), Arrays.asList(own, entry(OLD, 9, true))));
+        driver.commitToken(new CommitToken(
+                node(2), 3, attempt, 2, nodes(1, 2), Arrays.asList(own, entry(OLD, 9, true)), Capabilities.NONE));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.RECOVERY);
     }
 
@@ -133,7 +139,7 @@ class CommitTokenPaperTest {
                 driver.lastToken().entries().get(0), entry(old, 21, false), entry(initialRingOf(node(4)), 0, true));
 
         final List<MembershipEffect> effects =
-                driver.commitToken(new CommitToken(node(4), 3, attempt, 3, nodes(1, 2, 4), entries));
+                driver.commitToken(new CommitToken(node(4), 3, attempt, 3, nodes(1, 2, 4), entries, Capabilities.NONE));
 
         assertThat(driver.lastToken().entries().get(0)).isEqualTo(new MemberEntry(old, 20, 19, false));
         final RecoveryPlan plan = new RecoveryPlan(
@@ -170,7 +176,7 @@ class CommitTokenPaperTest {
         final List<MemberEntry> entries =
                 Arrays.asList(new MemberEntry(initialRingOf(node(1)), 3, 2, true), null, null);
         final MembershipEffect sent = new MembershipEffect.SendCommitToken(
-                node(2), new CommitToken(node(1), 1, attempt, 1, nodes(1, 2, 3), entries));
+                node(2), new CommitToken(node(1), 1, attempt, 1, nodes(1, 2, 3), entries, Capabilities.NONE));
 
         assertThat(sealedFirst.sealReport(attempt, 3, 3, 2)).isEmpty();
         assertThat(sealedFirst.ringSeqPersisted()).containsExactly(sent);
@@ -263,7 +269,8 @@ class CommitTokenPaperTest {
         final CommitToken own = driver.lastToken();
 
         assertThat(driver.commitToken(own)).isEmpty();
-        final CommitToken leftOut = new CommitToken(node(1), 4, own.ringId(), 3, own.members(), own.entries());
+        final CommitToken leftOut =
+                new CommitToken(node(1), 4, own.ringId(), 3, own.members(), own.entries(), Capabilities.NONE);
         assertThat(driver.commitToken(leftOut)).isEmpty();
     }
 
@@ -313,8 +320,8 @@ class CommitTokenPaperTest {
         final CommitToken ours = driver.firstRotationEnd();
         final RingId twin = ring(3, ours.ringId().seq());
 
-        final CommitToken theirs =
-                new CommitToken(ours.sender(), ours.tokenSeq(), twin, 3, ours.members(), ours.entries());
+        final CommitToken theirs = new CommitToken(
+                ours.sender(), ours.tokenSeq(), twin, 3, ours.members(), ours.entries(), Capabilities.NONE);
         assertThat(driver.commitToken(theirs)).isEmpty();
         assertThat(driver.tokenLost(twin)).isEmpty();
 
@@ -374,7 +381,8 @@ class CommitTokenPaperTest {
         driver.commitToken(driver.filledByOthers(CommitToken.create(node(1), 5, nodes(1, 2, 3)), 1));
 
         assertThat(driver.after(FsmDriver.CONSENSUS_NS))
-                .contains(new MembershipEffect.SendJoin(new Join(node(2), nodes(1, 2, 3), nodes(3), 1, false)));
+                .contains(new MembershipEffect.SendJoin(
+                        new Join(node(2), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE)));
     }
 
     private static MemberEntry entry(final RingId old, final int aru, final boolean isAllReceived) {
@@ -387,6 +395,6 @@ class CommitTokenPaperTest {
         Arrays.setAll(ids, i -> i + 1);
         final List<MemberEntry> list = Arrays.asList(entries);
         final int index = list.contains(null) ? list.indexOf(null) : list.size();
-        return new CommitToken(node(1), 0, ring(1, 9), index, nodes(ids), list);
+        return new CommitToken(node(1), 0, ring(1, 9), index, nodes(ids), list, Capabilities.NONE);
     }
 }

@@ -14,6 +14,7 @@ import static io.totemic.membership.core.FsmDriver.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.NodeSet;
@@ -40,7 +41,7 @@ class ConsensusPaperTest {
                         new MembershipEffect.Suspend(),
                         new MembershipEffect.StateEntered(
                                 StateName.GATHER, GatherReason.INTERFACE_CHANGE, ring(1, 8), none(), none(), none()),
-                        new MembershipEffect.SendJoin(new Join(node(1), nodes(1), none(), 8, false)),
+                        new MembershipEffect.SendJoin(new Join(node(1), nodes(1), none(), 8, false, Capabilities.NONE)),
                         new MembershipEffect.PersistRingSeq(12 + RingSeqReservation.AHEAD));
         assertThatThrownBy(() -> driver.start(7)).isInstanceOf(InvariantViolation.class);
     }
@@ -146,7 +147,8 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.after(CONSENSUS_NS);
 
-        assertThat(sentJoin(effects)).isEqualTo(new Join(node(1), nodes(1, 2, 3), nodes(3), 1, false));
+        assertThat(sentJoin(effects))
+                .isEqualTo(new Join(node(1), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE));
         driver.join(2, nodes(1, 2, 3), nodes(3));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
     }
@@ -172,7 +174,8 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.after(TOKEN_NS);
 
-        assertThat(sentJoin(effects)).isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(1), 1, false));
+        assertThat(sentJoin(effects))
+                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(1), 1, false, Capabilities.NONE));
     }
 
     /** A node that excludes this one is excluded in return, and the rest of its failed list is ignored. */
@@ -210,7 +213,8 @@ class ConsensusPaperTest {
                         nodes(1, 2, 3, 4, 5),
                         none(),
                         driver.fsm.ringId().seq(),
-                        false));
+                        false,
+                        Capabilities.NONE));
     }
 
     /**
@@ -278,7 +282,7 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.join(2, nodes(1, 2, 9), nodes(9));
 
-        assertThat(sentJoin(effects)).isEqualTo(new Join(node(1), nodes(1, 2), none(), 1, false));
+        assertThat(sentJoin(effects)).isEqualTo(new Join(node(1), nodes(1, 2), none(), 1, false, Capabilities.NONE));
         driver.join(2, nodes(1, 2), none());
         assertThat(driver.fsm.ringId()).isEqualTo(ring(1, 5));
     }
@@ -322,7 +326,8 @@ class ConsensusPaperTest {
         final long seq = driver.fsm.ringId().seq();
 
         final List<MembershipEffect> effects = driver.failedToReceive(driver.fsm.ringId());
-        assertThat(sentJoin(effects)).isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(2), seq, false));
+        assertThat(sentJoin(effects))
+                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(2), seq, false, Capabilities.NONE));
         assertThat(driver.join(2, nodes(1, 2, 3), nodes(2))).isEmpty();
         assertThat(driver.join(1, nodes(1, 2, 3), nodes(2))).isEmpty();
         final List<MembershipEffect> agreed = driver.join(3, nodes(1, 2, 3), nodes(2));
@@ -426,7 +431,8 @@ class ConsensusPaperTest {
                                 nodes(2, 3),
                                 nodes(1),
                                 driver.fsm.ringId().seq(),
-                                true)));
+                                true,
+                                Capabilities.NONE)));
         assertThat(driver.leave()).isEmpty();
         assertThat(driver.fsm.nextDeadlineNs()).isEqualTo(Deadlines.NONE);
     }
@@ -455,7 +461,7 @@ class ConsensusPaperTest {
     @Test
     void shouldRefuseSettingsWithoutOurselves() {
         final NodeSet others = nodes(2, 3);
-        assertThatThrownBy(() -> new MembershipSettings(node(1), others, 1, 1, 1, 0, 1, 1))
+        assertThatThrownBy(() -> new MembershipSettings(node(1), others, 1, 1, 1, 0, 1, 1, Capabilities.OWN))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("node 1 is not in the nodelist 2 3");
     }

@@ -63,7 +63,15 @@ final class FsmDriver {
     /** Settings of a node without capabilities, which sends only what the paper specifies. */
     static MembershipSettings settings(final NodeId self, final long sendJoinNs) {
         return new MembershipSettings(
-                        self, CONFIGURED, TOKEN_NS, RETRANSMIT_NS, JOIN_NS, sendJoinNs, CONSENSUS_NS, MERGE_NS)
+                        self,
+                        CONFIGURED,
+                        TOKEN_NS,
+                        RETRANSMIT_NS,
+                        JOIN_NS,
+                        sendJoinNs,
+                        CONSENSUS_NS,
+                        MERGE_NS,
+                        Capabilities.OWN)
                 .with(Capabilities.NONE);
     }
 
@@ -100,12 +108,13 @@ final class FsmDriver {
     }
 
     List<MembershipEffect> join(final int from, final NodeSet proc, final NodeSet failed, final long ringSeq) {
-        return effectsOf(effects -> fsm.onJoin(new Join(node(from), proc, failed, ringSeq, false), nowNs, effects));
+        return effectsOf(effects ->
+                fsm.onJoin(new Join(node(from), proc, failed, ringSeq, false, Capabilities.NONE), nowNs, effects));
     }
 
     List<MembershipEffect> leaveOf(final int from, final NodeSet proc, final NodeSet failed) {
-        return effectsOf(effects ->
-                fsm.onJoin(new Join(node(from), proc, failed, fsm.ringId().seq(), true), nowNs, effects));
+        return effectsOf(effects -> fsm.onJoin(
+                new Join(node(from), proc, failed, fsm.ringId().seq(), true, Capabilities.NONE), nowNs, effects));
     }
 
     List<MembershipEffect> foreignMessage(final int from, final RingId ring) {

@@ -266,7 +266,7 @@ final class FsmExchange {
                     : settings.configured().asList().stream()
                             .map(node -> new Nodelist.Entry(node, "127.0.0." + node, ""))
                             .toList();
-            final Nodelist message = new Nodelist(self, effect.edition(), entries.size(), entries);
+            final Nodelist message = new Nodelist(self, effect.edition(), entries.size(), entries, ClusterId.NONE);
             post(to, out -> to.fsm.onNodelist(message, nowNs, out));
         }
 

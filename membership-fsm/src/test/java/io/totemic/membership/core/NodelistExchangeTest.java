@@ -44,7 +44,8 @@ class NodelistExchangeTest {
                 total,
                 nodes(ids).asList().stream()
                         .map(node -> new Nodelist.Entry(node, "10.0.0." + node, ""))
-                        .toList());
+                        .toList(),
+                ClusterId.NONE);
     }
 
     @Test
@@ -99,7 +100,7 @@ class NodelistExchangeTest {
     void shouldAnswerAQuestion() {
         exchange.onEdition(ClusterId.NONE, 7);
 
-        exchange.onNodelist(new Nodelist(node(2), 3, 0, List.of()), nowNs, out);
+        exchange.onNodelist(new Nodelist(node(2), 3, 0, List.of(), ClusterId.NONE), nowNs, out);
 
         assertThat(out.asList()).containsExactly(new MembershipEffect.SendNodelist(node(2), ClusterId.NONE, 7, false));
     }

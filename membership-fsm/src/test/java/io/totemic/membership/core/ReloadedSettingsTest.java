@@ -29,7 +29,8 @@ class ReloadedSettingsTest {
                         FsmDriver.JOIN_NS,
                         0,
                         consensusNs,
-                        FsmDriver.MERGE_NS)
+                        FsmDriver.MERGE_NS,
+                        Capabilities.OWN)
                 .with(Capabilities.NONE);
     }
 

@@ -188,11 +188,6 @@ public final class EnvelopeCodec implements Framing {
         return buffer.getLong(offset + COUNTER_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Length of the frame in an envelope of {@code length} bytes. */
-    public static int frameLength(final int length) {
-        return length - OVERHEAD;
-    }
-
     @Override
     public int frameOffset() {
         return FRAME_OFFSET;

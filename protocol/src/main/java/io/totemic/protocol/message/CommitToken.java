@@ -38,17 +38,6 @@ public record CommitToken(
         entries = Collections.unmodifiableList(new ArrayList<>(entries));
     }
 
-    /** Creates a token as forwarded by a build that does not announce its capabilities. */
-    public CommitToken(
-            final NodeId sender,
-            final int tokenSeq,
-            final RingId ringId,
-            final int memberIndex,
-            final NodeSet members,
-            final List<MemberEntry> entries) {
-        this(sender, tokenSeq, ringId, memberIndex, members, entries, Capabilities.NONE);
-    }
-
     /**
      * Recovery state of one member.
      *

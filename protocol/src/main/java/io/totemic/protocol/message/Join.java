@@ -41,14 +41,4 @@ public record Join(
             final Capabilities capabilities) {
         this(sender, procList, failedList, ringSeq, isLeave, capabilities, 0);
     }
-
-    /** Creates a JOIN as sent by a build that does not announce its capabilities. */
-    public Join(
-            final NodeId sender,
-            final NodeSet procList,
-            final NodeSet failedList,
-            final long ringSeq,
-            final boolean isLeave) {
-        this(sender, procList, failedList, ringSeq, isLeave, Capabilities.NONE);
-    }
 }

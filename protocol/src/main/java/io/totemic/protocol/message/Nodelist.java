@@ -34,9 +34,4 @@ public record Nodelist(NodeId sender, long edition, int total, List<Entry> nodes
     public Nodelist {
         nodes = List.copyOf(nodes);
     }
-
-    /** From a node that does not know the identity of its cluster. */
-    public Nodelist(final NodeId sender, final long edition, final int total, final List<Entry> nodes) {
-        this(sender, edition, total, nodes, ClusterId.NONE);
-    }
 }

@@ -47,7 +47,7 @@ class EnvelopeCodecTest {
         assertThat(check(envelope)).isNull();
         assertThat(EnvelopeCodec.transmitter(buffer, 0)).isEqualTo(TRANSMITTER);
         assertThat(EnvelopeCodec.epoch(buffer, 0)).isEqualTo(EPOCH);
-        assertThat(EnvelopeCodec.frameLength(envelope.length)).isEqualTo(FRAME.length);
+        assertThat(envelope.length - EnvelopeCodec.OVERHEAD).isEqualTo(FRAME.length);
     }
 
     @Test

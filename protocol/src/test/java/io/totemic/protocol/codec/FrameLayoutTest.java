@@ -107,7 +107,13 @@ class FrameLayoutTest {
                         """),
                 frame(
                         "JOIN",
-                        new Join(NODE_2, NodeSet.of(NODE_1, NODE_2, HIGH_NODE), NodeSet.of(NODE_1), RING.seq(), false),
+                        new Join(
+                                NODE_2,
+                                NodeSet.of(NODE_1, NODE_2, HIGH_NODE),
+                                NodeSet.of(NODE_1),
+                                RING.seq(),
+                                false,
+                                Capabilities.NONE),
                         """
                         70c0 03 03 00 02000000 00000000
                         02000000 | 03000000 | 01000000 | 0e0d0c0b0a000000
@@ -156,7 +162,7 @@ class FrameLayoutTest {
                         """),
                 frame(
                         "LEAVE: node id 0, the leaver last",
-                        new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1, HIGH_NODE), 5, true),
+                        new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1, HIGH_NODE), 5, true, Capabilities.NONE),
                         """
                         70c0 03 03 00 00000000 00000000
                         01000000 | 01000000 | 02000000 | 0500000000000000
@@ -178,7 +184,8 @@ class FrameLayoutTest {
                                 1,
                                 NodeSet.of(NODE_1, NODE_2),
                                 Arrays.asList(
-                                        new MemberEntry(new RingId(NODE_2, 9), 0x51525354, 0x61626364, true), null)),
+                                        new MemberEntry(new RingId(NODE_2, 9), 0x51525354, 0x61626364, true), null),
+                                Capabilities.NONE),
                         """
                         70c0 03 04 00 01000000 00000000
                         44434241
@@ -264,7 +271,7 @@ class FrameLayoutTest {
     void shouldWriteListsOfAsManyNodesAsARingMayHave() {
         final NodeSet all = NodeSet.copyOf(
                 IntStream.rangeClosed(1, 384).mapToObj(NodeId::new).toList());
-        final byte[] join = Frames.encode(new Join(NODE_1, all, all, 1, false));
+        final byte[] join = Frames.encode(new Join(NODE_1, all, all, 1, false, Capabilities.NONE));
         final byte[] commit = Frames.encode(CommitToken.create(NODE_1, 5, all));
         final int highCapabilitiesBytes = 6;
 

@@ -6,6 +6,7 @@ package io.totemic.protocol.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -31,8 +32,9 @@ class FrameSanityTest {
             OrfToken.draft(NODE_1, RING).retransmitRequests(1, 2).build();
     private static final RegularMessage MESSAGE =
             new RegularMessage(NODE_1, 1, 0, RING, false, false, new byte[] {1, 2, 3});
-    private static final Join JOIN = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false);
-    private static final Join LEAVE = new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true);
+    private static final Join JOIN = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE);
+    private static final Join LEAVE =
+            new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.NONE);
     private static final CommitToken COMMIT_TOKEN = CommitToken.create(NODE_1, 9, BOTH);
 
     @Test

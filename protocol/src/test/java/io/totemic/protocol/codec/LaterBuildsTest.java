@@ -7,6 +7,7 @@ package io.totemic.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -50,7 +51,7 @@ class LaterBuildsTest {
                 new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.OWN),
                 new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), Capabilities.OWN),
                 new MergeDetect(NODE_1, RING, new Hearing(BOTH, BOTH, null, false)),
-                new Nodelist(NODE_1, 3, 5, List.of(new Nodelist.Entry(NODE_2, "10.0.0.2", ""))));
+                new Nodelist(NODE_1, 3, 5, List.of(new Nodelist.Entry(NODE_2, "10.0.0.2", "")), ClusterId.NONE));
     }
 
     @ParameterizedTest

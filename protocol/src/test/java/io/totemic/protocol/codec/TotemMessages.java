@@ -5,6 +5,7 @@
 package io.totemic.protocol.codec;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -179,7 +180,7 @@ final class TotemMessages {
                         Arbitraries.longs(),
                         Arbitraries.integers().between(8, 384),
                         entries.list().ofMaxSize(8))
-                .as(Nodelist::new);
+                .as((sender, edition, total, nodes) -> new Nodelist(sender, edition, total, nodes, ClusterId.NONE));
     }
 
     static Arbitrary<CommitToken> commitTokens() {

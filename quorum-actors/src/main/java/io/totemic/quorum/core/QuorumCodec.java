@@ -184,12 +184,9 @@ final class QuorumCodec {
 
     /**
      * Decodes consecutive messages, up to the first invalid one. Skips message types of later builds. Never throws.
+     *
+     * @param rosters shared by several contributions
      */
-    static List<QuorumMessage> decodeAll(final NodeId sender, final byte[] bytes) {
-        return decodeAll(sender, bytes, new RosterReader());
-    }
-
-    /** The same for one of several contributions, which share a reader of rosters. */
     static List<QuorumMessage> decodeAll(final NodeId sender, final byte[] bytes, final RosterReader rosters) {
         final List<QuorumMessage> messages = new ArrayList<>();
         int at = 0;

@@ -76,41 +76,13 @@ public record VoteQuorumSettings(
     }
 
     /** These settings with another roster. */
-    VoteQuorumSettings with(final Roster roster) {
+    public VoteQuorumSettings with(final Roster roster) {
         return new VoteQuorumSettings(
                 self,
                 hasProvider,
                 roster.votes(),
                 roster.expectedVotes(),
                 roster.modes(),
-                isWaitForAllAutomatic,
-                windowNs,
-                device,
-                trackedVotes);
-    }
-
-    /** These settings with other options. */
-    public VoteQuorumSettings with(final TallyModes otherModes) {
-        return new VoteQuorumSettings(
-                self,
-                hasProvider,
-                votes,
-                expectedVotes,
-                otherModes,
-                isWaitForAllAutomatic,
-                windowNs,
-                device,
-                trackedVotes);
-    }
-
-    /** These settings with other expected votes. */
-    public VoteQuorumSettings expecting(final int otherExpectedVotes) {
-        return new VoteQuorumSettings(
-                self,
-                hasProvider,
-                votes,
-                otherExpectedVotes,
-                modes,
                 isWaitForAllAutomatic,
                 windowNs,
                 device,

@@ -526,10 +526,6 @@ public final class VoteTally {
         return own().has(NodeFlags.DEVICE_CAST_VOTE) ? allowedDeviceVotes() : 0;
     }
 
-    NodeId self() {
-        return self;
-    }
-
     public boolean isQuorate() {
         return isQuorate;
     }
@@ -537,14 +533,6 @@ public final class VoteTally {
     /** Whether the node is quorate by its own rule and did not only adopt the decision of another member. */
     boolean isQuorateByItself() {
         return isQuorate && rule.grants();
-    }
-
-    public int quorum() {
-        return quorum;
-    }
-
-    int expectedVotes() {
-        return own().expectedVotes();
     }
 
     int deviceVotes() {
@@ -561,10 +549,6 @@ public final class VoteTally {
 
     public boolean isWindowOpen() {
         return isWindowOpen;
-    }
-
-    public boolean isWaitingForAll() {
-        return isWaitingForAll;
     }
 
     TallyModes modes() {

@@ -85,7 +85,7 @@ class QuorumCodecProperties {
     @Property(tries = 2_000, seed = "1")
     void shouldReadWhatWasWritten(@ForAll("messages") final QuorumMessage message) {
         assertThat(QuorumCodec.decode(SENDER, QuorumCodec.encode(message))).isEqualTo(message);
-        assertThat(QuorumCodec.decodeAll(SENDER, QuorumCodec.encode(List.of(message, message))))
+        assertThat(QuorumCodec.decodeAll(SENDER, QuorumCodec.encode(List.of(message, message)), new RosterReader()))
                 .containsExactly(message, message);
     }
 
@@ -99,13 +99,13 @@ class QuorumCodecProperties {
         final ByteBuffer bytes = ByteBuffer.wrap(whole).order(ByteOrder.LITTLE_ENDIAN);
 
         bytes.putInt(middle, (5 << 16) + 99);
-        assertThat(QuorumCodec.decodeAll(SENDER, whole)).containsExactly(first, last);
+        assertThat(QuorumCodec.decodeAll(SENDER, whole, new RosterReader())).containsExactly(first, last);
         assertThat(QuorumCodec.decode(SENDER, Arrays.copyOfRange(whole, middle, 2 * middle)))
                 .isNull();
 
         // A known type that cannot be decoded is damage, so everything after it is ignored.
         bytes.putInt(middle, 5 << 16);
-        assertThat(QuorumCodec.decodeAll(SENDER, whole)).containsExactly(first);
+        assertThat(QuorumCodec.decodeAll(SENDER, whole, new RosterReader())).containsExactly(first);
     }
 
     /** Votes can be counted with any state that is decoded from damaged bytes. */
@@ -119,7 +119,7 @@ class QuorumCodecProperties {
         for (int i = 0; i < places; i++) {
             bytes[random.nextInt(bytes.length)] = (byte) (random.nextBoolean() ? random.nextInt(5) : random.nextInt());
         }
-        final List<QuorumMessage> read = new ArrayList<>(QuorumCodec.decodeAll(SENDER, bytes));
+        final List<QuorumMessage> read = new ArrayList<>(QuorumCodec.decodeAll(SENDER, bytes, new RosterReader()));
         for (final QuorumMessage each : read) {
             if (each instanceof TallyState state) {
                 final VoteTally tally = VoteTally.of(state);
@@ -132,7 +132,7 @@ class QuorumCodecProperties {
 
     @Property(tries = 5_000, seed = "1")
     void shouldSurviveNoise(@ForAll final byte[] noise) {
-        assertThat(QuorumCodec.decodeAll(SENDER, noise)).isEmpty();
+        assertThat(QuorumCodec.decodeAll(SENDER, noise, new RosterReader())).isEmpty();
         assertThat(QuorumCodec.decode(SENDER, noise)).isNull();
     }
 }

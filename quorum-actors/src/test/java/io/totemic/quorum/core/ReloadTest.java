@@ -166,7 +166,7 @@ class ReloadTest {
 
     @Test
     void shouldRefuseAnotherProvider() {
-        final RingTally tally = new RingTally(settings(1, TallyModes.PLAIN, 1));
+        final RingTally tally = new RingTally(settings(1, TallyModes.PLAIN, 1), Optional.empty());
         final VoteQuorumSettings without = new VoteQuorumSettings(
                 node(1),
                 false,

@@ -55,7 +55,7 @@ final class SupervisedActor<M> extends AbstractBehavior<SupervisedActor.Command>
 
     private record Due() implements Command {}
 
-    /** Wraps the user's messages. Pekko allows {@code transformMessages} once per actor, so that is left to the user. */
+    /** Wraps the user's messages. Pekko allows {@code transformMessages} once per actor, and the user may need it. */
     static final class Wrapping extends BehaviorInterceptor<Object, Command> {
 
         Wrapping() {

@@ -13,6 +13,7 @@ import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeResources;
+import io.totemic.totem.link.EndedNodes;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -134,7 +135,9 @@ final class SupervisedTest {
                         kit.system().ignoreRef(),
                         new SendLine(kit.system().ignoreRef()),
                         kit.system().ignoreRef(),
-                        Duration.ofSeconds(1),
+                        () -> Duration.ofSeconds(1),
+                        () -> Duration.ofSeconds(1),
+                        new EndedNodes(),
                         lease.lease(),
                         Optional.empty(),
                         kit.system().ignoreRef())),

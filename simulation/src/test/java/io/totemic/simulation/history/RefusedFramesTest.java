@@ -10,6 +10,7 @@ import io.totemic.membership.core.MembershipEffect;
 import io.totemic.membership.core.MembershipFsm;
 import io.totemic.membership.core.MembershipSettings;
 import io.totemic.membership.core.StateName;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -93,7 +94,7 @@ final class RefusedFramesTest {
     @Test
     void shouldRefuseListsThatDoNotFitTheirFrame() {
         final byte[] token = bytes(CommitToken.create(NODE_1, 9, BOTH));
-        final byte[] join = bytes(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false));
+        final byte[] join = bytes(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE));
         final byte[] forged = join.clone();
         ByteBuffer.wrap(forged)
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -112,11 +113,14 @@ final class RefusedFramesTest {
     void shouldTakeNobodyIntoTheRingWhoIsNotInTheNodelist() {
         final MembershipFsm fsm = started();
 
-        fsm.onJoin(new Join(OUTSIDE, NodeSet.of(NODE_1, OUTSIDE), NodeSet.EMPTY, 100, false), 0, effects);
+        fsm.onJoin(
+                new Join(OUTSIDE, NodeSet.of(NODE_1, OUTSIDE), NodeSet.EMPTY, 100, false, Capabilities.NONE),
+                0,
+                effects);
         fsm.onForeignMessage(OUTSIDE, new RingId(OUTSIDE, 100), 0, effects);
         assertThat(effects.isEmpty()).as("nothing came of it").isTrue();
 
-        fsm.onJoin(new Join(NODE_2, BOTH.plus(OUTSIDE), NodeSet.EMPTY, 5, false), 0, effects);
+        fsm.onJoin(new Join(NODE_2, BOTH.plus(OUTSIDE), NodeSet.EMPTY, 5, false, Capabilities.NONE), 0, effects);
         assertThat(effects.asList())
                 .filteredOn(MembershipEffect.SendJoin.class::isInstance)
                 .isNotEmpty()
@@ -132,7 +136,7 @@ final class RefusedFramesTest {
     @Test
     void shouldNotCommitToARingWithANodeThatIsNotInTheNodelist() {
         final MembershipFsm fsm = started();
-        fsm.onJoin(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false), 0, effects);
+        fsm.onJoin(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE), 0, effects);
 
         fsm.onCommitToken(CommitToken.create(NODE_1, 9, BOTH.plus(OUTSIDE)), 0, effects);
 
@@ -142,7 +146,15 @@ final class RefusedFramesTest {
     private MembershipFsm started() {
         final MembershipFsm fsm = new MembershipFsm(
                 new MembershipSettings(
-                        NODE_1, BOTH, SECOND_NS, SECOND_NS / 4, SECOND_NS / 20, 0, SECOND_NS * 6 / 5, SECOND_NS / 5),
+                        NODE_1,
+                        BOTH,
+                        SECOND_NS,
+                        SECOND_NS / 4,
+                        SECOND_NS / 20,
+                        0,
+                        SECOND_NS * 6 / 5,
+                        SECOND_NS / 5,
+                        Capabilities.OWN),
                 bound -> bound / 2);
         fsm.start(0, 0, effects);
         effects.clear();

@@ -39,8 +39,7 @@ final class ClearEnvelopeTarget implements FuzzTarget {
                 || codec.open(envelope, 0, input.length, frame) != null) {
             return false;
         }
-        Expect.that(
-                frame.capacity() == EnvelopeCodec.frameLength(input.length), "the frame is the envelope without it");
+        Expect.that(frame.capacity() == input.length - EnvelopeCodec.OVERHEAD, "the frame is the envelope without it");
         return HandshakeTarget.decode(frame, frame.capacity()) || FrameTarget.decode(frame, frame.capacity());
     }
 

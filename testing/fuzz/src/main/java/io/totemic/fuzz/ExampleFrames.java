@@ -4,6 +4,8 @@
  */
 package io.totemic.fuzz;
 
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -55,8 +57,8 @@ final class ExampleFrames {
                 new RegularMessage(ONE, 8, 6, RING, true, false, RegularMessageCodec.encapsulate(data)),
                 new MergeDetect(ONE, RING),
                 new MergeDetect(ONE, RING, new Hearing(MEMBERS, NodeSet.of(THREE), RING, true)),
-                new Join(ONE, MEMBERS, NodeSet.of(NodeId.of(2)), 12, false),
-                new Join(THREE, MEMBERS, NodeSet.of(THREE), 12, true),
+                new Join(ONE, MEMBERS, NodeSet.of(NodeId.of(2)), 12, false, Capabilities.NONE),
+                new Join(THREE, MEMBERS, NodeSet.of(THREE), 12, true, Capabilities.NONE),
                 empty,
                 empty.filled(entries),
                 new TokenHoldCancel(THREE, RING),
@@ -82,7 +84,8 @@ final class ExampleFrames {
                         ONE,
                         3,
                         2,
-                        List.of(new Nodelist.Entry(ONE, "10.0.0.1", "a"), new Nodelist.Entry(THREE, "10.0.0.3", ""))));
+                        List.of(new Nodelist.Entry(ONE, "10.0.0.1", "a"), new Nodelist.Entry(THREE, "10.0.0.3", "")),
+                        ClusterId.NONE));
     }
 
     static List<byte[]> bytes() {

@@ -35,7 +35,7 @@ public final class RingIdFileTarget implements FuzzTarget {
             file = directory.resolve("ringid_" + NODE);
             directory.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
-            store = new FileRingIdStore(directory, NODE, Runnable::run, () -> TIME_OF_DAY_MS);
+            store = new FileRingIdStore(StateFiles.in(directory), NODE, Runnable::run, () -> TIME_OF_DAY_MS);
         } catch (final IOException e) {
             throw new UncheckedIOException("a temporary directory cannot be made: " + e.getMessage(), e);
         }
@@ -66,7 +66,7 @@ public final class RingIdFileTarget implements FuzzTarget {
         try {
             Files.deleteIfExists(file);
             final FileRingIdStore fresh =
-                    new FileRingIdStore(file.getParent(), NODE, Runnable::run, () -> TIME_OF_DAY_MS);
+                    new FileRingIdStore(StateFiles.in(file.getParent()), NODE, Runnable::run, () -> TIME_OF_DAY_MS);
             fresh.persist(seq, failure -> Expect.that(failure == null, "a sequence can be stored"));
             return Files.readAllBytes(file);
         } catch (final IOException e) {

@@ -9,6 +9,7 @@ import io.totemic.aeron.AeronLinks;
 import io.totemic.aeron.DataDestination;
 import io.totemic.protocol.NodeId;
 import io.totemic.systemtests.harness.Hosts;
+import io.totemic.totem.link.LinkPlan;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +34,13 @@ final class Impersonator implements AutoCloseable {
         this.victim = NodeId.of(victim);
         links = new AeronLinks(new AeronLinkSettings(
                 NodeId.of(peer),
-                new TreeMap<>(Map.of(
-                        NodeId.of(peer),
-                        Hosts.LOOPBACK.address(OTHER_ADDRESS + victim),
-                        this.victim,
-                        Hosts.LOOPBACK.address(victim))),
-                port,
+                LinkPlan.of(
+                        port,
+                        new TreeMap<>(Map.of(
+                                NodeId.of(peer),
+                                Hosts.LOOPBACK.address(OTHER_ADDRESS + victim),
+                                this.victim,
+                                Hosts.LOOPBACK.address(victim)))),
                 NETMTU_BYTES,
                 WINDOW_BYTES,
                 new DataDestination.MultiDestination(),

@@ -51,13 +51,6 @@ final class FlowControl {
         return 2 * windowSizeMessages;
     }
 
-    /** A new ring: nothing is sent, nothing waits. */
-    void reset() {
-        lastSent = 0;
-        lastReserved = 0;
-        lastBacklog = 0;
-    }
-
     /** Frames that may be sent in this visit, including retransmissions. */
     int allowed(final OrfToken token, final int backlog) {
         return allowed(token, backlog, maxMessages);

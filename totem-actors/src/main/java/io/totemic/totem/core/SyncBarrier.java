@@ -223,11 +223,6 @@ public final class SyncBarrier {
         return packets.droppedPackets();
     }
 
-    /** Fragmented messages that were lost because a fragment was. */
-    public long brokenChains() {
-        return packets.brokenChains();
-    }
-
     private void drainWaiting(final Effects<BarrierEffect> out) {
         while (!waiting.isEmpty() && !isAwaitingVerdict) {
             final Object next = waiting.pollFirst();

@@ -26,9 +26,4 @@ public record TotemSettings(NodeId self, TokenTimers timers, FlowLimits flow, Lo
 
     /** The token is held no sooner than this after the last message. */
     public static final long IDLE_TIME_NS = 10_000_000L;
-
-    /** These settings with another {@code initialSeq}. */
-    public TotemSettings beginningBehind(final int newInitialSeq) {
-        return new TotemSettings(self, timers, flow, loss, newInitialSeq);
-    }
 }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -50,6 +51,8 @@ public final class FrameAdapter implements LoopDuty {
     private final ActorRef<TrackerCommand> tracker;
     private final ActorRef<HolderCommand> holder;
     private final ActorRef<PeerSignal> lease;
+    private final Consumer<Pause> pauses;
+    private final Consumer<Throwable> failures;
 
     private KnownIds known;
     private final Links.Receiver receiver = this::onFrame;
@@ -61,6 +64,8 @@ public final class FrameAdapter implements LoopDuty {
      *
      * @param intake passes on only frames that are genuine and new
      * @param resubscribeAfterNs length of a pause, in ns, after which the ring has gone on without this node
+     * @param pauses observes the pauses of the loop
+     * @param failures terminates the node when the loop has failed
      */
     public FrameAdapter(
             final Links links,
@@ -70,7 +75,9 @@ public final class FrameAdapter implements LoopDuty {
             final ActorRef<MembershipActor.Command> membership,
             final ActorRef<TrackerCommand> tracker,
             final ActorRef<HolderCommand> holder,
-            final ActorRef<PeerSignal> lease) {
+            final ActorRef<PeerSignal> lease,
+            final Consumer<Pause> pauses,
+            final Consumer<Throwable> failures) {
         this.links = links;
         this.publisher = publisher;
         this.intake = intake;
@@ -81,6 +88,8 @@ public final class FrameAdapter implements LoopDuty {
         this.tracker = tracker;
         this.holder = holder;
         this.lease = lease;
+        this.pauses = pauses;
+        this.failures = failures;
     }
 
     /** The configuration was reloaded: replaces the nodelist. */
@@ -142,6 +151,12 @@ public final class FrameAdapter implements LoopDuty {
             LOG.info("Process pause detected for {} ms, flushing membership messages.", millis(pause.lengthNs()));
             links.resubscribe();
         }
+        pauses.accept(pause);
+    }
+
+    @Override
+    public void onFailure(final Throwable thrown) {
+        failures.accept(thrown);
     }
 
     private static long millis(final long ns) {

@@ -6,7 +6,6 @@ package io.totemic.totem.link;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -42,17 +41,13 @@ public interface Links extends AutoCloseable {
     void sendControl(NodeId peer, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Replaces the nodelist. Frames to nodes that remain are not lost because of it. If this node has another address,
-     * frames are received there as soon as possible, and at the old one until the other nodes have changed too.
+     * Replaces the nodelist and the links. Frames to nodes that remain are not lost because of it. If this node has
+     * another address, frames are received there as soon as possible, and at the old one until the other nodes have
+     * changed too.
      *
-     * @param addresses host name or address literal of every node; contains this node
+     * @param plan contains this node
      */
-    void change(SortedMap<NodeId, String> addresses);
-
-    /** Replaces the nodelist and the links. By default only the lowest link is used. */
-    default void change(final LinkPlan plan) {
-        change(plan.addressesOn(plan.first().number()));
-    }
+    void change(LinkPlan plan);
 
     /** Runs driver and client, and offers refused frames again. Returns the work done. */
     int drive();

@@ -6,7 +6,6 @@ package io.totemic.totem.link;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
-import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -38,11 +37,6 @@ public abstract class PassingLinks implements Links {
     @Override
     public void sendControl(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
         links.sendControl(peer, buffer, offset, length);
-    }
-
-    @Override
-    public void change(final SortedMap<NodeId, String> addresses) {
-        links.change(addresses);
     }
 
     @Override

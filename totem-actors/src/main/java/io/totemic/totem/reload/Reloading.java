@@ -29,13 +29,7 @@ public final class Reloading {
      *
      * @param proposal what they are to change to instead; empty for their files
      */
-    public record Reload(String proposal, ActorRef<ReloadResult> replyTo) implements Command {
-
-        /** Make all members reload their configuration files. */
-        public Reload(final ActorRef<ReloadResult> replyTo) {
-            this("", replyTo);
-        }
-    }
+    public record Reload(String proposal, ActorRef<ReloadResult> replyTo) implements Command {}
 
     /** The nodelist was reloaded. */
     public record NodesChanged(NodeSet configured) implements Command {}

@@ -7,6 +7,7 @@ package io.totemic.totem.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Alarm;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -37,7 +38,6 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
@@ -158,7 +158,7 @@ class FrameIntakeTest {
         }
 
         @Override
-        public void change(final SortedMap<NodeId, String> addresses) {}
+        public void change(final LinkPlan plan) {}
 
         @Override
         public int drive() {
@@ -342,7 +342,7 @@ class FrameIntakeTest {
 
         one.publisher.broadcastMergeDetect(new MergeDetect(TWO, RING));
         one.publisher.broadcastJoin(join(TWO));
-        one.publisher.broadcastJoin(new Join(TWO, NodeSet.of(TWO), NodeSet.EMPTY, 4, true));
+        one.publisher.broadcastJoin(new Join(TWO, NodeSet.of(TWO), NodeSet.EMPTY, 4, true, Capabilities.NONE));
         one.publisher.broadcastTokenHoldCancel(new TokenHoldCancel(TWO, RING));
         one.publisher.sendToken(TWO, OrfToken.draft(TWO, RING).build());
         one.publisher.sendCommitToken(TWO, CommitToken.create(TWO, 8, BOTH));
@@ -459,7 +459,7 @@ class FrameIntakeTest {
     }
 
     private static Join join(final NodeId sender) {
-        return new Join(sender, NodeSet.of(sender), NodeSet.EMPTY, 4, false);
+        return new Join(sender, NodeSet.of(sender), NodeSet.EMPTY, 4, false, Capabilities.NONE);
     }
 
     private static RegularMessage message(final int seq) {

@@ -64,7 +64,7 @@ class ReloadActorTest {
     private final BehaviorTestKit<ProtocolMessage> actor = BehaviorTestKit.create(ReloadActor.create(
             SELF,
             NodeSet.of(SELF, NodeId.of(2)),
-            () -> CompletableFuture.completedFuture(new Reading.Ready(() -> applied.add("file"))),
+            () -> CompletableFuture.completedFuture(new Reading.Ready(() -> applied.add("file"), "", false)),
             time,
             RingProbe.NONE));
 
@@ -77,7 +77,7 @@ class ReloadActorTest {
                 new ServiceEvent.MessagesDelivered(List.of()),
                 new ServiceEvent.CreditReturned(3),
                 new ServiceEvent.VerdictChanged(new QuorumVerdict(QuorumVerdict.State.QUORATE, 1, 1, 1)),
-                new Reloading.Reload(answers.getRef()),
+                new Reloading.Reload("", answers.getRef()),
                 new Reloading.FileRead(ReloadId.NONE, new Reading.Refused("wrong")),
                 new Reloading.DeadlineDue(7),
                 new Reloading.NodesChanged(ALONE),
@@ -111,7 +111,7 @@ class ReloadActorTest {
         contributions.put(SELF, contributed.contribution());
         actor.run(new ServiceEvent.Synchronised(CONFIGURATION, ALONE, contributions, null));
 
-        actor.run(new Reloading.Reload(answers.getRef()));
+        actor.run(new Reloading.Reload("", answers.getRef()));
         deliver();
         actor.runOne();
         assertThat(applied).isEmpty();

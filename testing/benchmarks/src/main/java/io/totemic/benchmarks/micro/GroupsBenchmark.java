@@ -68,7 +68,7 @@ public class GroupsBenchmark {
                         configuration, MEMBERS, lists, new QuorumVerdict(QuorumVerdict.State.QUORATE, 2, 2, 2)),
                 nowNs,
                 effects);
-        final int own = groups.onJoin(GROUP, 0, effects).number();
+        final int own = groups.onJoin(GROUP, 0, 0, effects).number();
         groups.onMessages(
                 List.of(message(SELF, CpgMessage.join(own, GROUP)), message(OTHER, CpgMessage.join(1, GROUP))),
                 nowNs,

@@ -13,6 +13,7 @@ import io.totemic.benchmarks.vqsim.core.VoteScenario;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.protocol.NodeId;
+import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.TallyModes;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.quorum.core.VoteRecording;
@@ -105,18 +106,17 @@ final class VqsimRecorder {
         final VoteQuorumSettings parsed =
                 NodeSettings.quorumSettings(ClusterConfig.fromText(text(configuration)), NodeId.of(1));
         final TallyModes modes = parsed.modes();
-        final VoteQuorumSettings settings = parsed.with(new TallyModes(
+        final TallyModes real = new TallyModes(
                 configuration.options().containsKey("two_node")
                         && !configuration.options().containsKey("auto_tie_breaker"),
                 modes.isWaitForAll(),
                 modes.isLastManStanding(),
                 modes.tieBreaker(),
                 modes.allowsDownscale(),
-                modes.isTrackingExpectedVotes()));
-        return modes.isTrackingExpectedVotes() && settings.device().isEmpty()
-                ? settings.expecting(configuration.votes().stream()
-                        .mapToInt(Integer::intValue)
-                        .sum())
-                : settings;
+                modes.isTrackingExpectedVotes());
+        final int expected = modes.isTrackingExpectedVotes() && parsed.device().isEmpty()
+                ? configuration.votes().stream().mapToInt(Integer::intValue).sum()
+                : parsed.expectedVotes();
+        return parsed.with(new Roster(parsed.votes(), expected, real));
     }
 }

@@ -22,7 +22,7 @@ public final class TallyTarget implements FuzzTarget {
 
     @Override
     public boolean decode(final byte[] input) {
-        final List<QuorumMessage> messages = QuorumCodec.decodeAll(SENDER, input);
+        final List<QuorumMessage> messages = QuorumCodec.decodeAll(SENDER, input, new RosterReader());
         for (final QuorumMessage message : messages) {
             Expect.that(
                     message.equals(QuorumCodec.decode(SENDER, QuorumCodec.encode(message))),

@@ -14,13 +14,7 @@ public sealed interface Reading {
      * @param shared settings that must be equal on all nodes: sorted lines
      * @param isSharedChanged whether these settings differ from those of the running configuration
      */
-    record Ready(Runnable apply, String shared, boolean isSharedChanged) implements Reading {
-
-        /** Nothing changes that other nodes must know of. */
-        public Ready(final Runnable apply) {
-            this(apply, "", false);
-        }
-    }
+    record Ready(Runnable apply, String shared, boolean isSharedChanged) implements Reading {}
 
     /** The node cannot change to this file. {@code reason} names the file, the line and the rule. */
     record Refused(String reason) implements Reading {}

@@ -70,7 +70,9 @@ class ReloadAgreementTest {
             final ReloadId reload = toRead.remove(0);
             core.onRead(
                     reload,
-                    refusal.isEmpty() ? new Reading.Ready(() -> done.add("file")) : new Reading.Refused(refusal),
+                    refusal.isEmpty()
+                            ? new Reading.Ready(() -> done.add("file"), "", false)
+                            : new Reading.Refused(refusal),
                     effects);
             apply();
         }

@@ -1,0 +1,54 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation;
+
+import io.totemic.membership.core.MembershipSettings;
+import io.totemic.protocol.Capabilities;
+import io.totemic.quorum.core.VoteQuorumSettings;
+import io.totemic.settings.NodeSettings;
+import io.totemic.totem.core.TotemSettings;
+
+/** Copies of settings with changes that only the simulator makes. */
+final class ChangedSettings {
+
+    private ChangedSettings() {}
+
+    /** Sequence numbers begin behind this one. */
+    static NodeSettings beginningBehind(final NodeSettings node, final int initialSeq) {
+        final TotemSettings totem = node.totem();
+        return copy(
+                node,
+                node.membership(),
+                new TotemSettings(totem.self(), totem.timers(), totem.flow(), totem.loss(), initialSeq),
+                node.quorum());
+    }
+
+    static NodeSettings with(final NodeSettings node, final Capabilities capabilities) {
+        return copy(node, node.membership().with(capabilities), node.totem(), node.quorum());
+    }
+
+    static NodeSettings with(final NodeSettings node, final VoteQuorumSettings quorum) {
+        return copy(node, node.membership(), node.totem(), quorum);
+    }
+
+    private static NodeSettings copy(
+            final NodeSettings node,
+            final MembershipSettings membership,
+            final TotemSettings totem,
+            final VoteQuorumSettings quorum) {
+        return new NodeSettings(
+                node.self(),
+                node.configured(),
+                node.clusterId(),
+                node.protection(),
+                membership,
+                totem,
+                quorum,
+                node.groups(),
+                node.isFenced(),
+                node.links(),
+                node.silenceNs());
+    }
+}
