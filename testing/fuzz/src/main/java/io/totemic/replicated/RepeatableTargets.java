@@ -25,7 +25,7 @@ public final class RepeatableTargets {
     /** Numbered commands of this machine, which are also applied. */
     public static <S, C, R> FuzzTarget commands(
             final StateMachine<S, C, R> machine, final PayloadCodec<C> commands, final C example) {
-        final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine);
+        final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine, true);
         final Remembered<S, R> state = after(repeatable, example);
         return new CodecTarget<>(
                 RepeatableMachine.commands(commands),
@@ -39,7 +39,7 @@ public final class RepeatableTargets {
             final PayloadCodec<S> states,
             final PayloadCodec<R> results,
             final C example) {
-        final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine);
+        final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine, true);
         return new CodecTarget<>(
                 RepeatableMachine.states(states, results),
                 List.of(after(repeatable, example)),
