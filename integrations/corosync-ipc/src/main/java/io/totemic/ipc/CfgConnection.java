@@ -29,8 +29,12 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service cfg, which reports how nodes are connected, and can stop them. */
 final class CfgConnection extends ClientConnection {
 
+    sealed interface News extends Command {}
+
+    private record Notified(Cfg.Notification notification) implements News {}
+
     /** A response that required a request to the node. */
-    private record Answer(ClientMessage message) {}
+    private record Answer(ClientMessage message) implements News {}
 
     /**
      * What all clients of the service share.
@@ -51,37 +55,37 @@ final class CfgConnection extends ClientConnection {
     private final Surroundings surroundings;
     private final ActorRef<Cfg.Notification> self;
 
-    static Behavior<Object> create(final ClientChannel channel, final Surroundings surroundings) {
+    static Behavior<Command> create(final ClientChannel channel, final Surroundings surroundings) {
         return Behaviors.setup(context -> new CfgConnection(context, channel, surroundings));
     }
 
     private CfgConnection(
-            final ActorContext<Object> context, final ClientChannel channel, final Surroundings surroundings) {
+            final ActorContext<Command> context, final ClientChannel channel, final Surroundings surroundings) {
         super(context, channel);
         this.surroundings = surroundings;
         node = surroundings.node;
-        self = context.getSelf().narrow();
+        self = context.messageAdapter(Cfg.Notification.class, Notified::new);
     }
 
     @Override
-    ReceiveBuilder<Object> onNews(final ReceiveBuilder<Object> builder) {
+    ReceiveBuilder<Command> onNews(final ReceiveBuilder<Command> builder) {
         return builder.onMessage(Answer.class, answer -> {
                     respond(answer.message);
                     return serve();
                 })
-                .onMessage(Cfg.Asked.class, asked -> {
-                    channel().tell(CfgMessages.shutdownAsked(asked.kind().number(), asked.isOver()));
-                    return serve();
-                })
-                .onMessage(Cfg.Answered.class, answered -> {
-                    respond(CfgMessages.done(CfgMessages.TRY_SHUTDOWN, errorOf(answered.answer())));
-                    return serve();
-                })
-                .onMessage(Cfg.OpinionTaken.class, taken -> {
-                    respond(CfgMessages.done(
-                            CfgMessages.REPLY_TO_SHUTDOWN, taken.wasAsked() ? ClientError.OK : ClientError.ACCESS));
-                    return serve();
-                });
+                .onMessage(Notified.class, notified -> onNotification(notified.notification));
+    }
+
+    private Behavior<Command> onNotification(final Cfg.Notification notification) {
+        if (notification instanceof Cfg.Asked asked) {
+            channel().tell(CfgMessages.shutdownAsked(asked.kind().number(), asked.isOver()));
+        } else if (notification instanceof Cfg.Answered answered) {
+            respond(CfgMessages.done(CfgMessages.TRY_SHUTDOWN, errorOf(answered.answer())));
+        } else if (notification instanceof Cfg.OpinionTaken taken) {
+            respond(CfgMessages.done(
+                    CfgMessages.REPLY_TO_SHUTDOWN, taken.wasAsked() ? ClientError.OK : ClientError.ACCESS));
+        }
+        return serve();
     }
 
     @Override

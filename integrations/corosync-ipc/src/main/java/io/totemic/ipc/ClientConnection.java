@@ -23,7 +23,16 @@ import org.slf4j.Logger;
  * One connected client: handles its requests one after the other, and stops when the client is gone. Each service has a
  * subclass. Messages from the node go to the same actor, so that everything a client receives has one order.
  */
-abstract class ClientConnection extends AbstractBehavior<Object> {
+abstract class ClientConnection extends AbstractBehavior<ClientConnection.Command> {
+
+    /** Each connection receives turns, and the news of its own service. */
+    sealed interface Command
+            permits Turn,
+                    CfgConnection.News,
+                    CmapConnection.News,
+                    CpgConnection.News,
+                    QuorumConnection.News,
+                    VotequorumConnection.News {}
 
     static final Logger LOG = NodeLoggers.get("totemic.IPC");
 
@@ -37,7 +46,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     /** A client that holds others back and reads nothing for this long is disconnected. */
     private static final long HANGS_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private enum Turn {
+    private enum Turn implements Command {
         /** The socket can be read. */
         READABLE,
         /** There may be more requests. */
@@ -47,7 +56,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     }
 
     private final ClientLoop loop = ClientLoop.here();
-    private final ActorRef<Object> self;
+    private final ActorRef<Command> self;
     private final ClientChannel channel;
     private boolean isAnswerDue;
     private boolean isFlushComing;
@@ -60,7 +69,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
 
     private long holdingBackSinceNs = lastReadNs;
 
-    ClientConnection(final ActorContext<Object> context, final ClientChannel channel) {
+    ClientConnection(final ActorContext<Command> context, final ClientChannel channel) {
         super(context);
         this.channel = channel;
         self = context.getSelf();
@@ -68,8 +77,8 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     }
 
     @Override
-    public final Receive<Object> createReceive() {
-        final ReceiveBuilder<Object> builder = newReceiveBuilder().onMessage(Turn.class, turn -> {
+    public final Receive<Command> createReceive() {
+        final ReceiveBuilder<Command> builder = newReceiveBuilder().onMessage(Turn.class, turn -> {
             isFlushComing &= turn != Turn.FLUSH;
             if (turn == Turn.READABLE) {
                 channel.drainSignals();
@@ -87,7 +96,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     }
 
     /** Adds handlers for what the service receives besides requests. Each handler must return {@link #serve()}. */
-    abstract ReceiveBuilder<Object> onNews(ReceiveBuilder<Object> builder);
+    abstract ReceiveBuilder<Command> onNews(ReceiveBuilder<Command> builder);
 
     /** Minimum length of a request; 0 if there is no such request. */
     abstract int requestBytes(int id);
@@ -155,7 +164,7 @@ abstract class ClientConnection extends AbstractBehavior<Object> {
     }
 
     /** Handles the waiting requests, and sends the events for which there is room. */
-    final Behavior<Object> serve() {
+    final Behavior<Command> serve() {
         for (int i = 0; !isAnswerDue && !isWaiting() && !channel.isBroken(); i++) {
             if (i == REQUESTS_AT_ONCE) {
                 serveSoon();

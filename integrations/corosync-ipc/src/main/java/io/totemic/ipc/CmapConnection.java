@@ -24,6 +24,12 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service cmap, the configuration map. */
 final class CmapConnection extends ClientConnection {
 
+    sealed interface News extends Command {}
+
+    private record KeyChanged(Cmap.Changed changed) implements News {}
+
+    private record Answered(Cmap.Answer answer) implements News {}
+
     /** About the memory that a tracker needs, with the longest key. */
     static final int TRACKER_BYTES = 1024;
 
@@ -41,31 +47,31 @@ final class CmapConnection extends ClientConnection {
     private int capacityBytes;
     private long instance;
 
-    static Behavior<Object> create(final ClientChannel channel, final ActorRef<Cmap.Command> cmap) {
+    static Behavior<Command> create(final ClientChannel channel, final ActorRef<Cmap.Command> cmap) {
         return Behaviors.setup(context -> new CmapConnection(context, channel, cmap));
     }
 
     private CmapConnection(
-            final ActorContext<Object> context, final ClientChannel channel, final ActorRef<Cmap.Command> cmap) {
+            final ActorContext<Command> context, final ClientChannel channel, final ActorRef<Cmap.Command> cmap) {
         super(context, channel);
         this.cmap = cmap;
-        answers = context.getSelf().narrow();
+        answers = context.messageAdapter(Cmap.Answer.class, Answered::new);
     }
 
     @Override
-    ReceiveBuilder<Object> onNews(final ReceiveBuilder<Object> builder) {
-        return builder.onMessage(Cmap.Answer.class, answer -> {
-                    onAnswer(answer);
+    ReceiveBuilder<Command> onNews(final ReceiveBuilder<Command> builder) {
+        return builder.onMessage(Answered.class, message -> {
+                    onAnswer(message.answer);
                     return serve();
                 })
-                .onMessage(Cmap.Changed.class, changed -> {
-                    for (final long tracker : changed.trackers()) {
+                .onMessage(KeyChanged.class, message -> {
+                    for (final long tracker : message.changed.trackers()) {
                         final Long known = instances.get(tracker);
                         if (known != null && isOverflowing()) {
                             // It must not miss a change and go on.
                             channel().drop();
                         } else if (known != null) {
-                            channel().tell(CmapMessages.changed(known, changed.change()));
+                            channel().tell(CmapMessages.changed(known, message.changed.change()));
                         }
                     }
                     return serve();
@@ -137,7 +143,7 @@ final class CmapConnection extends ClientConnection {
                 cmap.tell(new Cmap.Track(
                         map,
                         new CmapTracker(key, CmapMessages.number(request)),
-                        getContext().getSelf().narrow(),
+                        getContext().messageAdapter(Cmap.Changed.class, KeyChanged::new),
                         answers));
             }
         }

@@ -69,7 +69,7 @@ final class CmapTool implements Tool {
     }
 
     @Override
-    public Behavior<Object> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
+    public Behavior<CmapWatch.Command> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
         return CmapRequest.parse(arguments) instanceof CmapRequest.Call call && call.isForTracking()
                 ? CmapWatch.create(cmap, call, printer)
                 : null;

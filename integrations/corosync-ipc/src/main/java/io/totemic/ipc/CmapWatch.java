@@ -19,7 +19,13 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /** Prints the changes of keys for {@code corosync-cmapctl -t} and {@code -T}. */
-final class CmapWatch extends AbstractBehavior<Object> {
+final class CmapWatch extends AbstractBehavior<CmapWatch.Command> {
+
+    sealed interface Command {}
+
+    private record Answered(Cmap.Answer answer) implements Command {}
+
+    private record KeyChanged(Cmap.Changed changed) implements Command {}
 
     private static final int CHANGES = CmapTracker.ADD | CmapTracker.MODIFY | CmapTracker.DELETE;
 
@@ -27,13 +33,13 @@ final class CmapWatch extends AbstractBehavior<Object> {
     private final Consumer<ToolAnswer> printer;
     private int untracked;
 
-    static Behavior<Object> create(
+    static Behavior<Command> create(
             final ActorRef<Cmap.Command> cmap, final CmapRequest.Call call, final Consumer<ToolAnswer> printer) {
         return Behaviors.setup(context -> new CmapWatch(context, cmap, call, printer));
     }
 
     private CmapWatch(
-            final ActorContext<Object> context,
+            final ActorContext<Command> context,
             final ActorRef<Cmap.Command> cmap,
             final CmapRequest.Call call,
             final Consumer<ToolAnswer> printer) {
@@ -41,32 +47,32 @@ final class CmapWatch extends AbstractBehavior<Object> {
         this.call = call;
         this.printer = printer;
         untracked = call.operands().size();
-        final ActorRef<Object> self = context.getSelf();
+        final ActorRef<Cmap.Changed> changes = context.messageAdapter(Cmap.Changed.class, KeyChanged::new);
+        final ActorRef<Cmap.Answer> answers = context.messageAdapter(Cmap.Answer.class, Answered::new);
         final int prefix = call.action() == CmapRequest.Action.TRACK_PREFIX ? CmapTracker.PREFIX : 0;
         for (final String key : call.operands()) {
-            cmap.tell(new Cmap.Track(
-                    CmapTool.map(call), new CmapTracker(key, CHANGES | prefix), self.narrow(), self.narrow()));
+            cmap.tell(new Cmap.Track(CmapTool.map(call), new CmapTracker(key, CHANGES | prefix), changes, answers));
         }
     }
 
     @Override
-    public Receive<Object> createReceive() {
+    public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Cmap.Tracking.class, tracking -> {
+                .onMessage(Answered.class, answered -> {
+                    if (answered.answer instanceof Cmap.Refused refused) {
+                        printer.accept(ToolAnswer.failed("Failed to add tracking function. Error CS_ERR_"
+                                + CmapMessages.errorOf(refused.why()) + "\n"));
+                        return Behaviors.stopped();
+                    }
                     untracked--;
                     if (untracked == 0) {
                         printer.accept(ToolAnswer.of(call.format().isJson() ? "" : "Type \"q\" to finish\n"));
                     }
                     return this;
                 })
-                .onMessage(Cmap.Refused.class, refused -> {
-                    printer.accept(ToolAnswer.failed("Failed to add tracking function. Error CS_ERR_"
-                            + CmapMessages.errorOf(refused.why()) + "\n"));
-                    return Behaviors.stopped();
-                })
-                .onMessage(Cmap.Changed.class, changed -> {
-                    final ToolAnswer line = ToolAnswer.of(CmapLine.of(changed.change(), call.format()));
-                    changed.trackers().forEach(tracker -> printer.accept(line));
+                .onMessage(KeyChanged.class, message -> {
+                    final ToolAnswer line = ToolAnswer.of(CmapLine.of(message.changed.change(), call.format()));
+                    message.changed.trackers().forEach(tracker -> printer.accept(line));
                     return this;
                 })
                 .build();

@@ -85,11 +85,11 @@ public final class CorosyncClients {
         system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
             try {
                 configuration.open(node.self(), node.services().journal().host());
-                final ActorRef<Object> service = system.systemActorOf(
+                final ActorRef<ListenerActor.Command> service = system.systemActorOf(
                         service(node, configuration, control, prefix, listening),
                         "totemic-clients",
                         DispatcherSelector.fromConfig(ClientLoopDispatcher.PATH));
-                node.whenTerminated().whenComplete((done, failure) -> service.tell(Done.getInstance()));
+                node.whenTerminated().whenComplete((done, failure) -> service.tell(new ListenerActor.NodeEnded()));
             } catch (final RuntimeException | Error failure) {
                 listening.completeExceptionally(failure);
             }
@@ -97,7 +97,7 @@ public final class CorosyncClients {
         return listening;
     }
 
-    private static Behavior<Object> service(
+    private static Behavior<ListenerActor.Command> service(
             final TotemicNode node,
             final ServedConfiguration configuration,
             final NodeControl control,

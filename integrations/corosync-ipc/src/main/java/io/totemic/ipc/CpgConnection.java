@@ -38,6 +38,8 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service cpg. It is a member of at most one group, under the id of its process. */
 final class CpgConnection extends ClientConnection implements CpgSends.Sender {
 
+    sealed interface News extends Command {}
+
     /** A process can be in a group only once, whatever connections it has. */
     record ProcessInGroup(int processId, String group) {}
 
@@ -63,17 +65,18 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     private static final int NEXT_BYTES = 64;
 
     /** Events of the member, in one batch. */
-    private record EventsReceived(List<MemberEvent> events) {}
+    private record EventsReceived(List<MemberEvent> events) implements News {}
 
-    private record Receipt(long bytes) {}
+    private record Receipt(long bytes) implements News {}
 
-    private record PassedOn(long number, int bytes, ClientError result) {}
+    private record PassedOn(long number, int bytes, ClientError result) implements News {}
 
-    private record Joined(ByteGroup group) {}
+    private record Joined(ByteGroup group) implements News {}
 
-    private record Answer(ClientMessage message) {}
+    private record Answer(ClientMessage message) implements News {}
 
-    private record Groups(SortedMap<String, List<GroupMember>> groups, Function<Groups, ClientMessage> answer) {}
+    private record Groups(SortedMap<String, List<GroupMember>> groups, Function<Groups, ClientMessage> answer)
+            implements News {}
 
     private record Next(String group, GroupMember member) {}
 
@@ -109,13 +112,13 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
      *
      * @param members the memberships of all clients on this node; shared, and used only on the client loop
      */
-    static Behavior<Object> create(
+    static Behavior<Command> create(
             final ClientChannel channel, final TotemicNode node, final Set<ProcessInGroup> members) {
         return Behaviors.setup(context -> new CpgConnection(context, channel, node, members));
     }
 
     private CpgConnection(
-            final ActorContext<Object> context,
+            final ActorContext<Command> context,
             final ClientChannel channel,
             final TotemicNode node,
             final Set<ProcessInGroup> members) {
@@ -125,7 +128,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     }
 
     @Override
-    ReceiveBuilder<Object> onNews(final ReceiveBuilder<Object> builder) {
+    ReceiveBuilder<Command> onNews(final ReceiveBuilder<Command> builder) {
         return builder.onMessage(EventsReceived.class, received -> {
                     received.events.forEach(this::onEvent);
                     reportRing();
@@ -275,7 +278,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     }
 
     private void join(final ProcessInGroup wanted) {
-        final ActorRef<Object> self = getContext().getSelf();
+        final ActorRef<Command> self = getContext().getSelf();
         getContext()
                 .pipeToSelf(
                         node.joinForProcess(
@@ -397,7 +400,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             task.run();
             serveSoon();
         }
-        final ActorRef<Object> self = getContext().getSelf();
+        final ActorRef<Command> self = getContext().getSelf();
         sends.sendTo(group, behindSends != null, bytes -> self.tell(new Receipt(bytes)));
     }
 

@@ -35,7 +35,16 @@ import org.slf4j.Logger;
  * Accepts the connections of clients. Each service has a socket. A client sends a greeting, is admitted or refused, and
  * if admitted gets its own rings and actor.
  */
-final class ListenerActor extends AbstractBehavior<Object> {
+final class ListenerActor extends AbstractBehavior<ListenerActor.Command> {
+
+    sealed interface Command {}
+
+    /** The first ring has been published. */
+    record RingKnown() implements Command {}
+
+    record NodeEnded() implements Command {}
+
+    private record KeyChanged(Cmap.Changed changed) implements Command {}
 
     private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final int TRY_AGAIN = 11;
@@ -53,16 +62,16 @@ final class ListenerActor extends AbstractBehavior<Object> {
      * @param socket name of its socket
      * @param client creates the behaviour that serves one client
      */
-    record Service(String name, String socket, Function<ClientChannel, Behavior<Object>> client) {}
+    record Service(String name, String socket, Function<ClientChannel, Behavior<ClientConnection.Command>> client) {}
 
     /** A client has connected. */
-    private record Connecting(ServerSocket server, Service service) {}
+    private record Connecting(ServerSocket server, Service service) implements Command {}
 
     /** A client is no longer served. */
-    private record Gone(String client, int processId) {}
+    private record Gone(String client, int processId) implements Command {}
 
     /** A client that has connected, and whose greeting is not complete yet. */
-    private static final class Greeting {
+    private static final class Greeting implements Command {
         private final Service service;
         private final ClientSocket socket;
         private final byte[] request = new byte[Handshake.REQUEST_BYTES];
@@ -78,7 +87,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
     private final List<Service> services;
     private final Admission admission;
     private final ConnectedClients clients;
-    private final Behavior<Object> tools;
+    private final Behavior<ToolActor.Command> tools;
     private final List<ServerSocket> servers = new ArrayList<>();
     private final ArrayDeque<Greeting> greetings = new ArrayDeque<>();
     private final ClientBudget budget;
@@ -95,13 +104,13 @@ final class ListenerActor extends AbstractBehavior<Object> {
      * @param tools serves Totemic's own tools; started after the first ring
      * @param listening completed when all sockets are open; fails with the exception of the first that cannot be opened
      */
-    static Behavior<Object> create(
+    static Behavior<Command> create(
             final List<Service> services,
             final Admission admission,
             final ConnectedClients clients,
             final ActorRef<Cmap.Command> cmap,
             final ServedConfiguration configuration,
-            final Behavior<Object> tools,
+            final Behavior<ToolActor.Command> tools,
             final CompletableFuture<Done> listening) {
         return Behaviors.setup(context -> {
             final ListenerActor listener =
@@ -119,13 +128,13 @@ final class ListenerActor extends AbstractBehavior<Object> {
     }
 
     private ListenerActor(
-            final ActorContext<Object> context,
+            final ActorContext<Command> context,
             final List<Service> services,
             final Admission admission,
             final ConnectedClients clients,
             final ActorRef<Cmap.Command> cmap,
             final ServedConfiguration configuration,
-            final Behavior<Object> tools) {
+            final Behavior<ToolActor.Command> tools) {
         super(context);
         this.tools = tools;
         this.services = services;
@@ -138,7 +147,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
                 Cmap.Name.CONFIGURATION,
                 new CmapTracker(
                         Admission.KEYS, CmapTracker.ADD | CmapTracker.MODIFY | CmapTracker.DELETE | CmapTracker.PREFIX),
-                context.getSelf().narrow(),
+                context.messageAdapter(Cmap.Changed.class, KeyChanged::new),
                 context.getSystem().ignoreRef()));
         configuration.publishTo(cmap);
     }
@@ -148,18 +157,18 @@ final class ListenerActor extends AbstractBehavior<Object> {
         for (final Service service : services) {
             final ServerSocket server = ServerSocket.listen(service.socket);
             servers.add(server);
-            final ActorRef<Object> self = getContext().getSelf();
+            final ActorRef<Command> self = getContext().getSelf();
             loop.watch(server, () -> self.tell(new Connecting(server, service)));
         }
     }
 
     @Override
-    public Receive<Object> createReceive() {
+    public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Connecting.class, this::onConnecting)
                 .onMessage(Greeting.class, this::onGreeting)
-                .onMessage(Cmap.Changed.class, changed -> {
-                    admission.onChange(changed.change());
+                .onMessage(KeyChanged.class, message -> {
+                    admission.onChange(message.changed.change());
                     return this;
                 })
                 .onMessage(Gone.class, gone -> {
@@ -168,8 +177,8 @@ final class ListenerActor extends AbstractBehavior<Object> {
                     connectionsOf.compute(gone.processId, (same, count) -> count == 1 ? null : count - 1);
                     return this;
                 })
-                .onMessage(Done.class, done -> Behaviors.stopped())
-                .onMessage(RuntimeKeysActor.RingKnown.class, known -> {
+                .onMessage(NodeEnded.class, ended -> Behaviors.stopped())
+                .onMessage(RingKnown.class, known -> {
                     isReady = true;
                     getContext().spawn(tools, "tools", DispatcherSelector.sameAsParent());
                     return this;
@@ -181,11 +190,11 @@ final class ListenerActor extends AbstractBehavior<Object> {
                 .build();
     }
 
-    private Behavior<Object> onConnecting(final Connecting connecting) {
+    private Behavior<Command> onConnecting(final Connecting connecting) {
         for (ClientSocket socket = connecting.server.accept(); socket != null; socket = connecting.server.accept()) {
             final Greeting greeting = new Greeting(connecting.service, socket);
             greetings.addLast(greeting);
-            final ActorRef<Object> self = getContext().getSelf();
+            final ActorRef<Command> self = getContext().getSelf();
             loop.watch(socket, () -> self.tell(greeting));
             if (greetings.size() > GREETINGS_AWAITED) {
                 // Clients that connect without sending a greeting must not keep others out.
@@ -195,7 +204,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
         return this;
     }
 
-    private Behavior<Object> onGreeting(final Greeting greeting) {
+    private Behavior<Command> onGreeting(final Greeting greeting) {
         if (greeting.socket.isClosed() || greeting.received == Handshake.REQUEST_BYTES) {
             return this;
         }
@@ -261,7 +270,7 @@ final class ListenerActor extends AbstractBehavior<Object> {
             rings.close();
             return false;
         }
-        final ActorRef<Object> connection = getContext()
+        final ActorRef<?> connection = getContext()
                 .spawnAnonymous(
                         greeting.service.client.apply(new ClientChannel(greeting.socket, rings, budget, unread)),
                         DispatcherSelector.sameAsParent());

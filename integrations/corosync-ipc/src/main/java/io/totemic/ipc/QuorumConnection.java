@@ -20,24 +20,28 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service quorum. */
 final class QuorumConnection extends ClientConnection {
 
+    sealed interface News extends Command {}
+
+    private record Verdict(VoteQuorum.VerdictChanged changed) implements News {}
+
     private final QuorumNews news;
     private boolean isSecondModel;
     private boolean isTracking;
 
-    static Behavior<Object> create(final ClientChannel channel, final TotemicNode node) {
+    static Behavior<Command> create(final ClientChannel channel, final TotemicNode node) {
         return Behaviors.setup(context -> new QuorumConnection(context, channel, node));
     }
 
-    private QuorumConnection(final ActorContext<Object> context, final ClientChannel channel, final TotemicNode node) {
+    private QuorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
         news = new QuorumNews(node.services().journal().joins()::on);
-        node.quorum().subscribe(context.getSelf().narrow());
+        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
     }
 
     @Override
-    ReceiveBuilder<Object> onNews(final ReceiveBuilder<Object> builder) {
-        return builder.onMessage(VoteQuorum.VerdictChanged.class, changed -> {
-            if (news.take(changed.status()) && isTracking && news.isChanged()) {
+    ReceiveBuilder<Command> onNews(final ReceiveBuilder<Command> builder) {
+        return builder.onMessage(Verdict.class, message -> {
+            if (news.take(message.changed.status()) && isTracking && news.isChanged()) {
                 if (news.isNewRing()) {
                     notifyMembers(news.joined(), news.left());
                 }

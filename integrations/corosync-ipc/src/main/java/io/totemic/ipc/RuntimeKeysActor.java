@@ -7,6 +7,7 @@ package io.totemic.ipc;
 import io.totemic.TotemicNode;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.core.CmapValue;
+import io.totemic.ipc.ListenerActor.RingKnown;
 import io.totemic.ipc.core.QuorumNews;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumStatus;
@@ -29,9 +30,6 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * Publishes the members of the ring and the vote count in the configuration map. Source: cmap_keys(7), runtime.members.
  */
 final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged> {
-
-    /** The first ring has been published. */
-    record RingKnown() {}
 
     private final TotemicNode node;
     private final ServedConfiguration configuration;

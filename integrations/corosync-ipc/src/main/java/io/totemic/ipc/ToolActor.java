@@ -28,7 +28,13 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
 
 /** Serves Totemic's own tools. Each call of a tool is one connection with one {@linkplain ToolProtocol request}. */
-final class ToolActor extends AbstractBehavior<Object> {
+final class ToolActor extends AbstractBehavior<ToolActor.Command> {
+
+    sealed interface Command {}
+
+    private record Incoming(ToolCall call) implements Command {}
+
+    private record Verdict(VoteQuorum.VerdictChanged changed) implements Command {}
 
     private static final Logger LOG = NodeLoggers.get("totemic.IPC");
 
@@ -36,19 +42,19 @@ final class ToolActor extends AbstractBehavior<Object> {
     private static final int SEND_DELAY_MS = 5;
 
     /** A tool has connected. */
-    private record Connecting() {}
+    private record Connecting() implements Command {}
 
     /** The tool can be sent more. */
-    private record Room(ToolCall call) {}
+    private record Room(ToolCall call) implements Command {}
 
     /** There is an answer to a call. */
-    private record Answered(ToolCall call, ToolAnswer answer) {}
+    private record Answered(ToolCall call, ToolAnswer answer) implements Command {}
 
     /** There will be no more answers. */
-    private record Over(ToolCall call) {}
+    private record Over(ToolCall call) implements Command {}
 
     private final ClientLoop loop = ClientLoop.here();
-    private final ActorRef<Object> self;
+    private final ActorRef<Command> self;
     private final Map<String, Tool> tools;
     private final Admission admission;
     private final ToolSocket server;
@@ -69,7 +75,7 @@ final class ToolActor extends AbstractBehavior<Object> {
      * @param tools the tools by name
      * @param prefix part of the socket's name; empty except in tests
      */
-    static Behavior<Object> create(
+    static Behavior<Command> create(
             final TotemicNode node,
             final QuorumNews news,
             final Map<String, Tool> tools,
@@ -79,7 +85,7 @@ final class ToolActor extends AbstractBehavior<Object> {
     }
 
     private ToolActor(
-            final ActorContext<Object> context,
+            final ActorContext<Command> context,
             final TotemicNode node,
             final QuorumNews news,
             final Map<String, Tool> tools,
@@ -92,21 +98,21 @@ final class ToolActor extends AbstractBehavior<Object> {
         this.admission = admission;
         self = context.getSelf();
         server = new ToolSocket(prefix, node.services().journal().host(), () -> self.tell(new Connecting()));
-        node.quorum().subscribe(self.narrow());
+        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
     }
 
     @Override
-    public Receive<Object> createReceive() {
+    public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(VoteQuorum.VerdictChanged.class, changed -> {
+                .onMessage(Verdict.class, message -> {
                     final boolean isFirst = news.isEmpty();
-                    if (news.take(changed.status()) && isFirst) {
+                    if (news.take(message.changed.status()) && isFirst) {
                         server.keepOpen();
                     }
                     return this;
                 })
                 .onMessage(Connecting.class, connecting -> onConnecting())
-                .onMessage(ToolCall.class, this::onReadable)
+                .onMessage(Incoming.class, incoming -> onReadable(incoming.call))
                 .onMessage(Room.class, room -> {
                     room.call.setWaiting(false);
                     return send(room.call);
@@ -126,11 +132,11 @@ final class ToolActor extends AbstractBehavior<Object> {
                 .build();
     }
 
-    private Behavior<Object> onConnecting() {
+    private Behavior<Command> onConnecting() {
         for (ClientSocket socket = server.accept(); socket != null; socket = server.accept()) {
             final ToolCall call = new ToolCall(socket, budget);
             calls.addLast(call);
-            loop.watch(socket, () -> self.tell(call));
+            loop.watch(socket, () -> self.tell(new Incoming(call)));
             if (calls.size() > CALLS_AT_ONCE) {
                 // Processes that connect and neither ask nor read must not keep others out.
                 end(calls.getFirst());
@@ -139,7 +145,7 @@ final class ToolActor extends AbstractBehavior<Object> {
         return this;
     }
 
-    private Behavior<Object> onReadable(final ToolCall call) {
+    private Behavior<Command> onReadable(final ToolCall call) {
         final boolean wasAsked = call.isAsked();
         if (!call.receive() && (wasAsked || !call.isAsked())) {
             end(call);
@@ -203,7 +209,7 @@ final class ToolActor extends AbstractBehavior<Object> {
         }
     }
 
-    private Behavior<Object> send(final ToolCall call) {
+    private Behavior<Command> send(final ToolCall call) {
         if (!call.send()) {
             end(call);
         } else if (!call.isSent()) {

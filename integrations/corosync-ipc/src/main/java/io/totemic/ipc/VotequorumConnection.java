@@ -21,6 +21,16 @@ import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 /** A client of the service votequorum, which reports votes and can change them. */
 final class VotequorumConnection extends ClientConnection {
 
+    sealed interface News extends Command {}
+
+    private record VotesChanged(ClientError result) implements News {}
+
+    private record DeviceAnswered(VoteQuorum.DeviceAnswer answer) implements News {}
+
+    private record NewRing(VoteQuorum.RingBegun begun) implements News {}
+
+    private record Verdict(VoteQuorum.VerdictChanged changed) implements News {}
+
     private final TotemicNode node;
     private final VoteChanges changes;
     private final QuorumNews news = new QuorumNews();
@@ -28,42 +38,44 @@ final class VotequorumConnection extends ClientConnection {
     private boolean isTracking;
     private long context;
 
-    static Behavior<Object> create(final ClientChannel channel, final TotemicNode node) {
+    static Behavior<Command> create(final ClientChannel channel, final TotemicNode node) {
         return Behaviors.setup(context -> new VotequorumConnection(context, channel, node));
     }
 
     private VotequorumConnection(
-            final ActorContext<Object> context, final ClientChannel channel, final TotemicNode node) {
+            final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
         this.node = node;
         changes = new VoteChanges(node);
         node.services()
-                .tellQuorum(new VoteQuorum.SubscribeToRings(context.getSelf().narrow()));
-        node.quorum().subscribe(context.getSelf().narrow());
+                .tellQuorum(new VoteQuorum.SubscribeToRings(
+                        context.messageAdapter(VoteQuorum.RingBegun.class, NewRing::new)));
+        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
     }
 
     @Override
-    ReceiveBuilder<Object> onNews(final ReceiveBuilder<Object> builder) {
-        return builder.onMessage(VoteQuorum.VerdictChanged.class, changed -> {
-                    if (news.take(news.isEmpty() ? forDevice(changed.status()) : changed.status()) && isTracking) {
+    ReceiveBuilder<Command> onNews(final ReceiveBuilder<Command> builder) {
+        return builder.onMessage(Verdict.class, message -> {
+                    if (news.take(news.isEmpty() ? forDevice(message.changed.status()) : message.changed.status())
+                            && isTracking) {
                         notifyChanges();
                     }
                     return serve();
                 })
-                .onMessage(VoteQuorum.RingBegun.class, begun -> {
+                .onMessage(NewRing.class, message -> {
                     // Before the decision, which waits for the device to poll with this ring id.
-                    ring = begun;
+                    ring = message.begun;
                     if (isTracking) {
                         notifyMembers();
                     }
                     return serve();
                 })
-                .onMessage(VoteQuorum.DeviceAnswer.class, answer -> {
-                    respond(VotequorumMessages.done(DeviceCalls.errorOf(answer)));
+                .onMessage(DeviceAnswered.class, message -> {
+                    respond(VotequorumMessages.done(DeviceCalls.errorOf(message.answer)));
                     return serve();
                 })
-                .onMessage(ClientError.class, result -> {
-                    respond(VotequorumMessages.done(result));
+                .onMessage(VotesChanged.class, message -> {
+                    respond(VotequorumMessages.done(message.result));
                     return serve();
                 });
     }
@@ -125,7 +137,9 @@ final class VotequorumConnection extends ClientConnection {
                 isTracking = false;
             }
             default ->
-                DeviceCalls.commandOf(request, getContext().getSelf().narrow())
+                DeviceCalls.commandOf(
+                                request,
+                                getContext().messageAdapter(VoteQuorum.DeviceAnswer.class, DeviceAnswered::new))
                         .ifPresentOrElse(
                                 node.services()::tellQuorum,
                                 () -> respond(VotequorumMessages.done(ClientError.MESSAGE_ERROR)));
@@ -133,7 +147,10 @@ final class VotequorumConnection extends ClientConnection {
     }
 
     private void change(final CompletionStage<ClientError> change) {
-        getContext().pipeToSelf(change, (error, failure) -> failure == null ? error : ClientError.FAILED_OPERATION);
+        getContext()
+                .pipeToSelf(
+                        change,
+                        (error, failure) -> new VotesChanged(failure == null ? error : ClientError.FAILED_OPERATION));
     }
 
     private ClientError track(final long newContext, final int flags) {

@@ -22,6 +22,7 @@ import io.totemic.ipc.linux.LocalClient;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.waits.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -297,9 +298,7 @@ class CorosyncClientsTest {
 
     private static SocketChannel open(final byte[] request) throws Exception {
         final Path socket = toolSocket();
-        for (int i = 0; i < 300 && !Files.exists(socket); i++) {
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
+        Waits.awaitUntil(() -> Files.exists(socket));
         final SocketChannel node = SocketChannel.open(UnixDomainSocketAddress.of(socket));
         node.write(ByteBuffer.wrap(request));
         return node;
@@ -433,9 +432,7 @@ class CorosyncClientsTest {
             flood(patient, "little", 20);
             flood(blocking, "much", 100);
 
-            for (int i = 0; i < 600 && Files.exists(blocking.directory()); i++) {
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
+            Waits.awaitUntil(() -> !Files.exists(blocking.directory()));
 
             assertThat(blocking.directory()).doesNotExist();
             for (int i = 0; i < 20; i++) {

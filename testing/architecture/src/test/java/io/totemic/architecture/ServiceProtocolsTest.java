@@ -33,6 +33,15 @@ final class ServiceProtocolsTest {
         members    | Members$Command                | MembersActor
         discovery  | DiscoveryActor$Command         | DiscoveryActor
         node       | ViewCollector$Part             | ViewCollector
+        ipc        | ListenerActor$Command          | ListenerActor
+        ipc        | ToolActor$Command              | ToolActor
+        ipc        | CmapWatch$Command              | CmapWatch
+        ipc        | CfgConnection$News             | CfgConnection
+        ipc        | CmapConnection$News            | CmapConnection
+        ipc        | CpgConnection$News             | CpgConnection
+        ipc        | QuorumConnection$News          | QuorumConnection
+        ipc        | VotequorumConnection$News      | VotequorumConnection
+        ipc        | ClientConnection$Turn          | ClientConnection
         replicated | ReplicatedStateMachine$Command | StartingReplica ReplicaActor Admission Audience Eraser \
         RepeatingActor
         """)
