@@ -6,10 +6,12 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.Instrumentation;
 import io.totemic.daemon.node.RunningNode;
 import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.journal.NodeEvent;
 import io.totemic.management.ManagementSettings;
+import io.totemic.waits.Waits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -42,7 +44,8 @@ final class NotifydCommandTest {
         final RunningNode node = RunningNode.start(
                 LoneNode.config(directory, LoneNode.freeUdpPort()),
                 LoneNode.SELF,
-                ManagementSettings.at("127.0.0.1", 0));
+                ManagementSettings.at("127.0.0.1", 0),
+                Instrumentation.NONE);
         final CompletableFuture<Integer> status = CompletableFuture.supplyAsync(
                 () -> run("-fo", "--node", node.httpUrl().substring("http://".length())));
         awaitLine("127.0.0.1[1] is now quorate");
@@ -57,11 +60,8 @@ final class NotifydCommandTest {
         assertThat(out.toString()).endsWith("the node has ended, and so does notifyd\n");
     }
 
-    private void awaitLine(final String line) throws InterruptedException {
-        for (int i = 0; i < 600 && !out.toString().contains(line + "\n"); i++) {
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
-        assertThat(out.toString()).contains(line + "\n");
+    private void awaitLine(final String line) {
+        Waits.awaitUntil(() -> out.toString().contains(line + "\n"));
     }
 
     @ParameterizedTest

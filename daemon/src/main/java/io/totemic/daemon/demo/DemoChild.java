@@ -159,10 +159,6 @@ final class DemoChild {
         return url != null;
     }
 
-    String url() {
-        return url;
-    }
-
     long startedNs() {
         return startedNs;
     }

@@ -5,6 +5,7 @@
 package io.totemic.daemon.node;
 
 import io.totemic.Instrumentation;
+import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -39,6 +40,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 
 /**
@@ -129,16 +131,11 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             isLogging = true;
             isOnStandardError = NodeLogging.isOnStandardError(config.logging());
             final NodeId self = named == null ? local.awaited(MAIN::warn) : named;
-            trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
-            if (traceFile != null) {
-                trust(traceFile, ExitStatus.LOGGING);
-            }
+            checkPaths(config, self);
             recorder = FlightRecorder.start(
                     StateDirectory.of(config, self), self, config.totem().clusterName());
             NodeLogging.record(recorder);
-            if ("corosync".equals(service) && TrustedPath.isRoot()) {
-                HostReset.follow(configFile, StateDirectory.of(config, self), self);
-            }
+            followHostReset(config, self);
             return run(edition, self, NodeTrace.open(traceFile, self, config), recorder, isForClients);
         } catch (final StartFailure failure) {
             if (isLogging) {
@@ -164,35 +161,14 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             final boolean isForClients)
             throws StartFailure, InterruptedException {
         final ClusterConfig config = edition.config();
-        MAIN.info(
-                "Starting Totemic {} as node {} of cluster {}",
-                JavaProcess.version(),
-                self,
-                config.totem().clusterName());
-        for (final ConfigNotice notice : config.notices()) {
-            MAIN.info("{}", notice);
-        }
-        if (config.logging().targets().syslog().isOn() && !SystemLog.isListening()) {
-            MAIN.info("logging.to_syslog: nobody listens at /dev/log; lines go to syslog as soon as somebody does");
-        }
+        announce(config, self);
         if (service != null) {
             ServiceProcess.begin(service);
         }
         HangupSignal.watch(NodeLogging::reopen);
         final WatchdogService watchdog = new WatchdogService(ResourcesConfig.of(edition.text()));
         final AtomicReference<RunningNode> running = new AtomicReference<>();
-        final ShutdownSignal signal = ShutdownSignal.watch(() -> {
-            MAIN.info("Node was shut down by a signal");
-            watchdog.stop();
-            final RunningNode node = running.get();
-            if (node != null) {
-                node.stop();
-                trace.close();
-            }
-            recorder.close();
-            NodeLogging.end();
-            return ExitStatus.OK;
-        });
+        final ShutdownSignal signal = ShutdownSignal.watch(() -> shutDown(watchdog, running, trace, recorder));
         final ReloadableFile file = new ReloadableFile(configFile, edition);
         file.afterReload(next -> watchdog.configure(ResourcesConfig.of(next.text())));
         final CompletableFuture<String> unserved = new CompletableFuture<>();
@@ -204,27 +180,13 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
                     Instrumentation.NONE.withProbe(trace.probeWith(recorder)).withFile(file),
                     (system, totemic) -> {
                         file.change(totemic);
-                        if (isForClients) {
-                            totemic.services().journal().host().requireClients();
-                        }
-                        final CompletionStage<String> served = ClientService.serve(system, totemic, config, file);
-                        served.thenAccept(unserved::complete);
-                        served.thenCombine(Readiness.of(system, totemic), (hindrance, ready) -> ready)
-                                .thenRun(new ServiceProcess(System.getenv())::reportReady);
+                        serveClients(system, totemic, config, file, isForClients, unserved);
                     }));
             if (isForClients && !unserved.join().isEmpty()) {
                 running.get().stop();
                 throw ClientService.failure(unserved.join());
             }
-            watchdog.start(running.get().system(), running.get().totemic());
-            MAIN.info("HTTP on {}", running.get().httpUrl());
-            running.get().httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
-            final CompletableFuture<String> outdated = file.whenOutdated().toCompletableFuture();
-            file.whenOutdated().thenRunAsync(watchdog::stop).thenRunAsync(running.get()::stop);
-            running.get().awaitEnd();
-            if (outdated.isDone()) {
-                throw new StartFailure(ExitStatus.CONFIGURATION, outdated.join());
-            }
+            runUntilEnd(running.get(), watchdog, file);
             // Only after a signal does a node terminate without a failure. The thread of the signal ends the process.
             Thread.currentThread().join(ENDING_BY_SIGNAL_MS);
             return ExitStatus.OK;
@@ -234,6 +196,79 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
                 Thread.currentThread().join(ENDING_BY_SIGNAL_MS);
             }
             throw failure;
+        }
+    }
+
+    private void checkPaths(final ClusterConfig config, final NodeId self) throws StartFailure {
+        trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
+        if (traceFile != null) {
+            trust(traceFile, ExitStatus.LOGGING);
+        }
+    }
+
+    private void followHostReset(final ClusterConfig config, final NodeId self) {
+        if ("corosync".equals(service) && TrustedPath.isRoot()) {
+            HostReset.follow(configFile, StateDirectory.of(config, self), self);
+        }
+    }
+
+    private static void announce(final ClusterConfig config, final NodeId self) {
+        MAIN.info(
+                "Starting Totemic {} as node {} of cluster {}",
+                JavaProcess.version(),
+                self,
+                config.totem().clusterName());
+        for (final ConfigNotice notice : config.notices()) {
+            MAIN.info("{}", notice);
+        }
+        if (config.logging().targets().syslog().isOn() && !SystemLog.isListening()) {
+            MAIN.info("logging.to_syslog: nobody listens at /dev/log; lines go to syslog as soon as somebody does");
+        }
+    }
+
+    private static int shutDown(
+            final WatchdogService watchdog,
+            final AtomicReference<RunningNode> running,
+            final NodeTrace trace,
+            final FlightRecorder recorder) {
+        MAIN.info("Node was shut down by a signal");
+        watchdog.stop();
+        final RunningNode node = running.get();
+        if (node != null) {
+            node.stop();
+            trace.close();
+        }
+        recorder.close();
+        NodeLogging.end();
+        return ExitStatus.OK;
+    }
+
+    private static void serveClients(
+            final ActorSystem<?> system,
+            final Totemic totemic,
+            final ClusterConfig config,
+            final ReloadableFile file,
+            final boolean isForClients,
+            final CompletableFuture<String> unserved) {
+        if (isForClients) {
+            totemic.services().journal().host().requireClients();
+        }
+        final CompletionStage<String> served = ClientService.serve(system, totemic, config, file);
+        served.thenAccept(unserved::complete);
+        served.thenCombine(Readiness.of(system, totemic), (hindrance, ready) -> ready)
+                .thenRun(new ServiceProcess(System.getenv())::reportReady);
+    }
+
+    private static void runUntilEnd(final RunningNode node, final WatchdogService watchdog, final ReloadableFile file)
+            throws StartFailure, InterruptedException {
+        watchdog.start(node.system(), node.totemic());
+        MAIN.info("HTTP on {}", node.httpUrl());
+        node.httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
+        final CompletableFuture<String> outdated = file.whenOutdated().toCompletableFuture();
+        file.whenOutdated().thenRunAsync(watchdog::stop).thenRunAsync(node::stop);
+        node.awaitEnd();
+        if (outdated.isDone()) {
+            throw new StartFailure(ExitStatus.CONFIGURATION, outdated.join());
         }
     }
 

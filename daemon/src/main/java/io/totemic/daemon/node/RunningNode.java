@@ -63,14 +63,9 @@ public final class RunningNode {
      * @param config the configuration of the cluster
      * @param self id of the node to start
      * @param http where HTTP is served
+     * @param instrumentation what observes or disturbs the node
      * @throws StartFailure if one of them cannot be started; nothing is left running in that case
      */
-    public static RunningNode start(final ClusterConfig config, final NodeId self, final ManagementSettings http)
-            throws StartFailure {
-        return start(config, self, http, Instrumentation.NONE);
-    }
-
-    /** Like the previous method, for a node that is observed or disturbed. */
     public static RunningNode start(
             final ClusterConfig config,
             final NodeId self,

@@ -7,6 +7,7 @@ package io.totemic.daemon.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ByteGroup;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.ManagementSettings;
 import io.totemic.membership.MembershipStatus;
@@ -14,13 +15,13 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.waits.Waits;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
@@ -106,7 +107,9 @@ final class ChangingNodesTest {
     }
 
     private void start(final ClusterConfig config, final int id) throws Exception {
-        nodes.put(id, RunningNode.start(config, NodeId.of(id), ManagementSettings.at("127.0.0.1", 0)));
+        nodes.put(
+                id,
+                RunningNode.start(config, NodeId.of(id), ManagementSettings.at("127.0.0.1", 0), Instrumentation.NONE));
     }
 
     private void join(final int id) throws Exception {
@@ -156,10 +159,7 @@ final class ChangingNodesTest {
         for (final CompletionStage<SendResult> result : results) {
             assertThat(get(result)).isInstanceOf(SendResult.Accepted.class);
         }
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-        while (received.values().stream().anyMatch(each -> each.size() < sent) && System.nanoTime() - endNs < 0) {
-            Thread.sleep(5);
-        }
+        Waits.awaitUntil(() -> received.values().stream().allMatch(each -> each.size() >= sent));
         assertThat(received.get(1)).hasSize(sent).doesNotHaveDuplicates();
         assertThat(received.get(2)).isEqualTo(received.get(1));
         assertThat(received.get(3)).isEqualTo(received.get(1));
@@ -168,14 +168,8 @@ final class ChangingNodesTest {
     private void awaitRing(final int... ids) throws Exception {
         final NodeSet wanted =
                 NodeSet.copyOf(IntStream.of(ids).mapToObj(NodeId::of).toList());
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
         for (final int id : ids) {
-            while (!membership(id).members().equals(wanted)) {
-                assertThat(System.nanoTime() - endNs)
-                        .as("no ring of %s", Arrays.toString(ids))
-                        .isNegative();
-                Thread.sleep(10);
-            }
+            Waits.awaitUntil(() -> membership(id).members().equals(wanted));
         }
     }
 

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.totemic.ClusterView;
+import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.keys.KeyFile;
 import io.totemic.management.ManagementSettings;
@@ -18,6 +19,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.FrameFault;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.waits.Waits;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -143,16 +145,11 @@ final class DifferentKeysTest {
     }
 
     private static void awaitMembers(final RunningNode node, final NodeSet members) throws Exception {
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-        while (System.nanoTime() - endNs < 0) {
+        Waits.awaitUntil(() -> {
             final ClusterView view = view(node);
-            if (view.membership().state() == StateName.OPERATIONAL
-                    && view.membership().members().equals(members)) {
-                return;
-            }
-            Thread.sleep(20);
-        }
-        throw new AssertionError("no ring of " + members + " but " + view(node).membership());
+            return view.membership().state() == StateName.OPERATIONAL
+                    && view.membership().members().equals(members);
+        });
     }
 
     private static ClusterView view(final RunningNode node) throws Exception {
@@ -198,6 +195,7 @@ final class DifferentKeysTest {
                 }
                 """.formatted(keyFile, TOKEN_MS, port, directory)),
                 self,
-                ManagementSettings.at("127.0.0.1", 0));
+                ManagementSettings.at("127.0.0.1", 0),
+                Instrumentation.NONE);
     }
 }

@@ -19,6 +19,7 @@ import io.totemic.protocol.codec.FrameFault;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PassingLinks;
+import io.totemic.waits.Waits;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -147,11 +148,7 @@ final class ReplayedFramesTest {
                     .toCompletableFuture()
                     .get(DEADLINE_S, TimeUnit.SECONDS);
         }
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-        while ((reportedOne.size() < 2 * MESSAGES || reportedTwo.size() < 2 * MESSAGES)
-                && System.nanoTime() - endNs < 0) {
-            Thread.sleep(10);
-        }
+        Waits.awaitUntil(() -> reportedOne.size() >= 2 * MESSAGES && reportedTwo.size() >= 2 * MESSAGES);
         assertThat(reportedTwo).hasSize(2 * MESSAGES).doesNotHaveDuplicates().isEqualTo(reportedOne);
         assertThat(view(two).membership().installedRingId()).isEqualTo(ring);
         final long notTakenBefore = notTaken.get();
@@ -165,15 +162,9 @@ final class ReplayedFramesTest {
 
     private static RingId awaitRing(final RunningNode one, final RunningNode two) throws Exception {
         final NodeSet both = NodeSet.of(ONE, TWO);
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DEADLINE_S);
-        while (System.nanoTime() - endNs < 0) {
-            if (view(one).membership().members().equals(both)
-                    && view(two).membership().members().equals(both)) {
-                return view(two).membership().installedRingId();
-            }
-            Thread.sleep(20);
-        }
-        throw new AssertionError("no ring of both");
+        Waits.awaitUntil(() -> view(one).membership().members().equals(both)
+                && view(two).membership().members().equals(both));
+        return view(two).membership().installedRingId();
     }
 
     private static ByteGroup join(final RunningNode node, final List<String> received) throws Exception {
