@@ -12,11 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
+import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
@@ -61,6 +65,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private void addAll(final ServedCluster cluster, final WriteGuard guard) {
         final NodeStatus status = new NodeStatus(question, node, cluster.name());
         final RingRoutes members = new RingRoutes(question, cluster.addresses());
+        final LivePictures pictures = new LivePictures(question, node, status, rates);
         final Route page = new PageRoutes().routes();
         // Not for what programs act on, such as the lease of the quorum.
         final SharedAnswers shared = new SharedAnswers(this::lastEvent, System::nanoTime);
@@ -70,18 +75,28 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add(MEMBER, members.ofOne());
         add("/cluster/quorum", new QuorumRoutes(question, node.quorum()).routes());
         add("/cluster/ring", shared.of(new RingStateRoutes(question, node, rates).routes()));
-        add("/cluster/history", shared.of(new HistoryRoutes(node.journal()).routes()));
-        add("/cluster/groups", shared.of(new GroupRoutes(question, node).routes()));
-        add("/cluster/links", shared.of(new LinkRoutes(question, node.journal().host()).routes()));
-        add("/cluster/rates", shared.of(new RateRoutes(rates).routes()));
+        add(
+                "/cluster/history",
+                shared.of(
+                        onGet("history", () -> ok(HistoryView.of(node.journal().page())))));
+        add("/cluster/groups", shared.of(onGet("groups", () -> ask(node.groups(), GroupsView::of))));
+        add(
+                "/cluster/links",
+                shared.of(onGet(
+                        "links",
+                        () -> ask(
+                                node.views(),
+                                view -> LinksView.of(view, node.journal().host().links())))));
+        add("/cluster/rates", shared.of(onGet("rates", () -> ok(new RatesView(rates.samples())))));
         add(
                 "/cluster/live",
-                budget.listener(new LiveRoutes(streams, new LivePictures(question, node, status, rates)).routes()));
+                budget.listener(
+                        onGet("live", () -> complete(StreamAnswers.of(streams, streams.ofLatest(pictures::latest))))));
         add("/cluster/cmap", budget.inTurn(new CmapRoutes(question, cluster.keys()).routes()));
         add(KEY, new CmapWriteRoutes(question, cluster.keys(), guard).routes());
-        add("/cluster/keys", new KeyRoutes(question, node.keys()).routes());
-        add("/cluster/drops", new DropRoutes(question).routes());
-        add("/cluster/capabilities", new CapabilityRoutes(question).routes());
+        add("/cluster/keys", onGet("keys", () -> ask(node.keys()::status, KeysView::of)));
+        add("/cluster/drops", onGet("drops", () -> ask(node.views(), DropsView::of)));
+        add("/cluster/capabilities", onGet("capabilities", () -> ask(node.views(), CapabilitiesView::of)));
         final StateRoutes state = new StateRoutes(
                 node.replicas(), question, guard, system.dispatchers().lookup(DispatcherSelector.blocking()));
         add("/cluster/replicas", state.replicas());
@@ -109,6 +124,19 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         final Route withoutBody = RequestBodies.skip(lenient);
         byPath.put(
                 path, budget.counted(extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient)));
+    }
+
+    /** A route below {@code /cluster} that has no parameters. */
+    private Route onGet(final String name, final Supplier<Route> answer) {
+        return path(PathMatchers.segment("cluster").slash(name), () -> get(answer));
+    }
+
+    private <T> Route ask(final Supplier<CompletionStage<T>> asked, final Function<T, ?> view) {
+        return completeWithFuture(question.ask(asked, answer -> JsonAnswers.of(StatusCodes.OK, view.apply(answer))));
+    }
+
+    private Route ok(final Object view) {
+        return complete(JsonAnswers.of(StatusCodes.OK, view));
     }
 
     private long lastEvent() {
