@@ -23,7 +23,6 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /** A client of the service cfg, which reports how nodes are connected, and can stop them. */
@@ -55,12 +54,7 @@ final class CfgConnection extends ClientConnection {
     private final Surroundings surroundings;
     private final ActorRef<Cfg.Notification> self;
 
-    static Behavior<Command> create(final ClientChannel channel, final Surroundings surroundings) {
-        return Behaviors.setup(context -> new CfgConnection(context, channel, surroundings));
-    }
-
-    private CfgConnection(
-            final ActorContext<Command> context, final ClientChannel channel, final Surroundings surroundings) {
+    CfgConnection(final ActorContext<Command> context, final ClientChannel channel, final Surroundings surroundings) {
         super(context, channel);
         this.surroundings = surroundings;
         node = surroundings.node;

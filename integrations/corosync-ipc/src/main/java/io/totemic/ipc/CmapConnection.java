@@ -16,9 +16,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /** A client of the service cmap, the configuration map. */
@@ -47,11 +45,7 @@ final class CmapConnection extends ClientConnection {
     private int capacityBytes;
     private long instance;
 
-    static Behavior<Command> create(final ClientChannel channel, final ActorRef<Cmap.Command> cmap) {
-        return Behaviors.setup(context -> new CmapConnection(context, channel, cmap));
-    }
-
-    private CmapConnection(
+    CmapConnection(
             final ActorContext<Command> context, final ClientChannel channel, final ActorRef<Cmap.Command> cmap) {
         super(context, channel);
         this.cmap = cmap;

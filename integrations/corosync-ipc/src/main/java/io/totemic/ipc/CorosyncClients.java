@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.cfg.CfgActor;
 import io.totemic.cmap.Cmap;
 import io.totemic.cmap.CmapActor;
+import io.totemic.ipc.ListenerActor.Service;
 import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.Host;
@@ -113,26 +114,28 @@ public final class CorosyncClients {
                     "cmap",
                     here);
             ServedKeys.get(context.getSystem()).serve(cmap);
-            final List<ListenerActor.Service> services = new ArrayList<>();
-            services.add(new ListenerActor.Service(
-                    "cmap", prefix + "cmap", channel -> CmapConnection.create(channel, cmap)));
+            final List<Service> services = new ArrayList<>();
+            services.add(
+                    new Service("cmap", prefix + "cmap", (actor, channel) -> new CmapConnection(actor, channel, cmap)));
             final CfgConnection.Surroundings surroundings = new CfgConnection.Surroundings(
                     node,
                     configuration,
                     context.spawn(CfgActor.create(control::shutDown), "cfg", here),
                     new ClusterCommands(node, control),
                     control);
-            services.add(new ListenerActor.Service(
-                    "cfg", prefix + "cfg", channel -> CfgConnection.create(channel, surroundings)));
+            services.add(new Service(
+                    "cfg", prefix + "cfg", (actor, channel) -> new CfgConnection(actor, channel, surroundings)));
             final Set<CpgConnection.ProcessInGroup> members = new HashSet<>();
-            services.add(new ListenerActor.Service(
-                    "cpg", prefix + "cpg", channel -> CpgConnection.create(channel, node, members)));
-            services.add(new ListenerActor.Service(
-                    "quorum", prefix + "quorum", channel -> QuorumConnection.create(channel, node)));
+            services.add(new Service(
+                    "cpg", prefix + "cpg", (actor, channel) -> new CpgConnection(actor, channel, node, members)));
+            services.add(new Service(
+                    "quorum", prefix + "quorum", (actor, channel) -> new QuorumConnection(actor, channel, node)));
             if (!configuration.cluster().quorum().provider().isEmpty()) {
                 context.spawn(WaitForAllKey.create(node, cmap), "wait-for-all-key", here);
-                services.add(new ListenerActor.Service(
-                        "votequorum", prefix + "votequorum", channel -> VotequorumConnection.create(channel, node)));
+                services.add(new Service(
+                        "votequorum",
+                        prefix + "votequorum",
+                        (actor, channel) -> new VotequorumConnection(actor, channel, node)));
             }
             context.spawn(
                     RuntimeKeysActor.create(

@@ -30,9 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /** A client of the service cpg. It is a member of at most one group, under the id of its process. */
@@ -112,12 +110,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
      *
      * @param members the memberships of all clients on this node; shared, and used only on the client loop
      */
-    static Behavior<Command> create(
-            final ClientChannel channel, final TotemicNode node, final Set<ProcessInGroup> members) {
-        return Behaviors.setup(context -> new CpgConnection(context, channel, node, members));
-    }
-
-    private CpgConnection(
+    CpgConnection(
             final ActorContext<Command> context,
             final ClientChannel channel,
             final TotemicNode node,

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -62,7 +62,10 @@ final class ListenerActor extends AbstractBehavior<ListenerActor.Command> {
      * @param socket name of its socket
      * @param client creates the behaviour that serves one client
      */
-    record Service(String name, String socket, Function<ClientChannel, Behavior<ClientConnection.Command>> client) {}
+    record Service(
+            String name,
+            String socket,
+            BiFunction<ActorContext<ClientConnection.Command>, ClientChannel, ClientConnection> client) {}
 
     /** A client has connected. */
     private record Connecting(ServerSocket server, Service service) implements Command {}
@@ -270,10 +273,10 @@ final class ListenerActor extends AbstractBehavior<ListenerActor.Command> {
             rings.close();
             return false;
         }
-        final ActorRef<?> connection = getContext()
-                .spawnAnonymous(
-                        greeting.service.client.apply(new ClientChannel(greeting.socket, rings, budget, unread)),
-                        DispatcherSelector.sameAsParent());
+        final ClientChannel channel = new ClientChannel(greeting.socket, rings, budget, unread);
+        final Behavior<ClientConnection.Command> client =
+                Behaviors.setup(actor -> greeting.service.client.apply(actor, channel));
+        final ActorRef<?> connection = getContext().spawnAnonymous(client, DispatcherSelector.sameAsParent());
         getContext().watchWith(connection, new Gone(clients.add(greeting.service.name, peer), peer.pid()));
         return true;
     }

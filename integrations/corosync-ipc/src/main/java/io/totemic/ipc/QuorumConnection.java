@@ -12,9 +12,7 @@ import io.totemic.ipc.core.QuorumNews;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /** A client of the service quorum. */
@@ -28,11 +26,7 @@ final class QuorumConnection extends ClientConnection {
     private boolean isSecondModel;
     private boolean isTracking;
 
-    static Behavior<Command> create(final ClientChannel channel, final TotemicNode node) {
-        return Behaviors.setup(context -> new QuorumConnection(context, channel, node));
-    }
-
-    private QuorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
+    QuorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
         news = new QuorumNews(node.services().journal().joins()::on);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));

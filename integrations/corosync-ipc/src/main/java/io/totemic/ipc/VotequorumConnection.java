@@ -13,9 +13,7 @@ import io.totemic.ipc.core.VotequorumMessages;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
 /** A client of the service votequorum, which reports votes and can change them. */
@@ -38,12 +36,7 @@ final class VotequorumConnection extends ClientConnection {
     private boolean isTracking;
     private long context;
 
-    static Behavior<Command> create(final ClientChannel channel, final TotemicNode node) {
-        return Behaviors.setup(context -> new VotequorumConnection(context, channel, node));
-    }
-
-    private VotequorumConnection(
-            final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
+    VotequorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
         this.node = node;
         changes = new VoteChanges(node);
