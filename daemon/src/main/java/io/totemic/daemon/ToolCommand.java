@@ -8,6 +8,7 @@ import io.totemic.ipc.tool.ToolClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -16,47 +17,28 @@ abstract class ToolCommand implements Callable<Integer> {
 
     /** Runs {@code corosync-quorumtool}. */
     @Command(name = "quorumtool", description = "Show or change votes; see totemic quorumtool -h.")
-    static final class Quorumtool extends ToolCommand {
-        Quorumtool() {
-            super("quorumtool");
-        }
-    }
+    static final class Quorumtool extends ToolCommand {}
 
     /** Runs {@code corosync-cfgtool}. */
     @Command(name = "cfgtool", description = "Show connections, or stop a node; see totemic cfgtool -h.")
-    static final class Cfgtool extends ToolCommand {
-        Cfgtool() {
-            super("cfgtool");
-        }
-    }
+    static final class Cfgtool extends ToolCommand {}
 
     /** Runs {@code corosync-cmapctl}. */
     @Command(name = "cmapctl", description = "Show, set or track keys; see totemic cmapctl -h.")
-    static final class Cmapctl extends ToolCommand {
-        Cmapctl() {
-            super("cmapctl");
-        }
-    }
+    static final class Cmapctl extends ToolCommand {}
 
     /** Runs {@code corosync-cpgtool}. */
     @Command(name = "cpgtool", description = "Show process groups; see totemic cpgtool -h.")
-    static final class Cpgtool extends ToolCommand {
-        Cpgtool() {
-            super("cpgtool");
-        }
-    }
+    static final class Cpgtool extends ToolCommand {}
 
-    private final String tool;
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec specification;
 
     @Parameters(arity = "0..*", paramLabel = "ARGUMENT", description = "Passed on unchanged.")
     private List<String> arguments = List.of();
 
-    private ToolCommand(final String tool) {
-        this.tool = tool;
-    }
-
     @Override
     public Integer call() throws IOException {
-        return ToolClient.run(tool, arguments);
+        return ToolClient.run(specification.name(), arguments);
     }
 }
