@@ -7,8 +7,6 @@ package io.totemic.management;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
-import io.totemic.protocol.NodeId;
-import io.totemic.protocol.NodeSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +45,9 @@ public record EventsView(long journal, long last, long missed, List<Map<String, 
         if (event instanceof NodeEvent.RingChanged change) {
             fields.put("type", "ring");
             fields.put("ringId", change.ringId().toString());
-            fields.put("members", numbers(change.members()));
-            fields.put("joined", numbers(change.joined()));
-            fields.put("left", numbers(change.left()));
+            fields.put("members", RingView.numbers(change.members()));
+            fields.put("joined", RingView.numbers(change.joined()));
+            fields.put("left", RingView.numbers(change.left()));
             fields.put("cause", change.cause());
         } else if (event instanceof NodeEvent.QuorumChanged change) {
             fields.put("type", "quorum");
@@ -72,9 +70,5 @@ public record EventsView(long journal, long last, long missed, List<Map<String, 
             fields.put("program", change.program());
         }
         return fields;
-    }
-
-    private static List<Long> numbers(final NodeSet nodes) {
-        return nodes.asList().stream().map(NodeId::unsigned).toList();
     }
 }

@@ -7,8 +7,6 @@ package io.totemic.management;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
-import io.totemic.protocol.NodeId;
-import io.totemic.protocol.NodeSet;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,16 +38,12 @@ public record HistoryView(long sinceMs, List<Configuration> configurations) {
                 configurations.add(new Configuration(
                         entry.atMs(),
                         change.ringId().toString(),
-                        numbers(change.members()),
-                        numbers(change.joined()),
-                        numbers(change.left()),
+                        RingView.numbers(change.members()),
+                        RingView.numbers(change.joined()),
+                        RingView.numbers(change.left()),
                         change.cause()));
             }
         }
         return new HistoryView(journal.startedAtMs(), configurations);
-    }
-
-    private static List<Long> numbers(final NodeSet nodes) {
-        return nodes.asList().stream().map(NodeId::unsigned).toList();
     }
 }

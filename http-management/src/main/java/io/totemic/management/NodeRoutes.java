@@ -74,7 +74,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/members", shared.of(members.routes()));
         add(MEMBER, members.ofOne());
         add("/cluster/quorum", new QuorumRoutes(question, node.quorum()).routes());
-        add("/cluster/ring", shared.of(new RingStateRoutes(question, node, rates).routes()));
+        add("/cluster/ring", shared.of(onGet("ring", () -> ask(this::ring, Function.identity()))));
         add(
                 "/cluster/history",
                 shared.of(
@@ -137,6 +137,14 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
 
     private Route ok(final Object view) {
         return complete(JsonAnswers.of(StatusCodes.OK, view));
+    }
+
+    private CompletionStage<RingView> ring() {
+        return question.offLoop(question.view())
+                .thenCombine(
+                        question.offLoop(node.timers().get()),
+                        (view, timers) ->
+                                RingView.of(view, node.journal().meter().token(), rates.latest(), timers));
     }
 
     private long lastEvent() {

@@ -6,12 +6,9 @@ package io.totemic.management;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import io.totemic.protocol.NodeId;
-import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -57,7 +54,7 @@ public record QuorumStatusView(
 
         static Part of(final PartitionForecast part) {
             return new Part(
-                    numbers(part.nodes()),
+                    RingView.numbers(part.nodes()),
                     VerdictView.of(part.atOnce()),
                     part.afterWindow().map(VerdictView::of).orElse(null),
                     part.withDevice().map(VerdictView::of).orElse(null));
@@ -71,7 +68,7 @@ public record QuorumStatusView(
                 VerdictView.of(status.explanation()),
                 lease.remaining().toMillis(),
                 status.ringId() == null ? null : status.ringId().toString(),
-                numbers(status.members()),
+                RingView.numbers(status.members()),
                 words(status.modes()),
                 status.nodes().stream()
                         .map(node -> new Node(
@@ -86,13 +83,5 @@ public record QuorumStatusView(
 
     private static List<String> words(final Set<? extends Enum<?>> constants) {
         return constants.stream().map(VerdictView::word).toList();
-    }
-
-    private static List<Long> numbers(final NodeSet nodes) {
-        final List<Long> numbers = new ArrayList<>();
-        for (final NodeId node : nodes) {
-            numbers.add(node.unsigned());
-        }
-        return numbers;
     }
 }

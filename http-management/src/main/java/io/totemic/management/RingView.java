@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.totemic.ClusterView;
 import io.totemic.management.live.RateSample;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.settings.RingTimers;
 import java.util.List;
@@ -86,11 +87,13 @@ public record RingView(
                 view.self().nodeId().unsigned(),
                 view.membership().state().name(),
                 hasRing ? view.membership().installedRingId().toString() : null,
-                view.membership().members().asList().stream()
-                        .map(NodeId::unsigned)
-                        .toList(),
+                numbers(view.membership().members()),
                 token.map(Token::of).orElse(null),
                 rates,
                 timers.map(Timers::of).orElse(null));
+    }
+
+    static List<Long> numbers(final NodeSet nodes) {
+        return nodes.asList().stream().map(NodeId::unsigned).toList();
     }
 }

@@ -17,6 +17,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.journal.Durations;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -34,24 +35,12 @@ final class MetricFamilies {
     }
 
     void gauge(final String name, final String help, final Number value) {
-        all.add(GaugeSnapshot.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .dataPoint(GaugeDataPointSnapshot.builder()
-                        .value(value.doubleValue())
-                        .build())
-                .build());
+        gauge(name, help, Map.of(Labels.EMPTY, value.doubleValue()));
     }
 
     /** One value for each value of {@code label}. */
     void gauge(final String name, final String help, final String label, final Map<String, ? extends Number> values) {
-        final GaugeSnapshot.Builder gauge =
-                GaugeSnapshot.builder().name(PREFIX + name).help(help);
-        values.forEach((key, value) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
-                .labels(Labels.of(label, key))
-                .value(value.doubleValue())
-                .build()));
-        all.add(gauge.build());
+        gauge(name, help, labelled(label, values));
     }
 
     /** One value for each set of labels. */
@@ -74,24 +63,12 @@ final class MetricFamilies {
 
     /** The name is written with the suffix {@code _total}. */
     void counter(final String name, final String help, final Number value) {
-        all.add(CounterSnapshot.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .dataPoint(CounterDataPointSnapshot.builder()
-                        .value(value.doubleValue())
-                        .build())
-                .build());
+        counter(name, help, Map.of(Labels.EMPTY, value.doubleValue()));
     }
 
     /** One value for each value of {@code label}; the name is written with the suffix {@code _total}. */
     void counter(final String name, final String help, final String label, final Map<String, ? extends Number> values) {
-        final CounterSnapshot.Builder counter =
-                CounterSnapshot.builder().name(PREFIX + name).help(help);
-        values.forEach((key, value) -> counter.dataPoint(CounterDataPointSnapshot.builder()
-                .labels(Labels.of(label, key))
-                .value(value.doubleValue())
-                .build()));
-        all.add(counter.build());
+        counter(name, help, labelled(label, values));
     }
 
     /** One value for each set of labels; the name is written with the suffix {@code _total}. */
@@ -118,5 +95,11 @@ final class MetricFamilies {
                         .sum(durations.sumNs() / NS_PER_S)
                         .build())
                 .build());
+    }
+
+    private static Map<Labels, Double> labelled(final String label, final Map<String, ? extends Number> values) {
+        final Map<Labels, Double> points = new LinkedHashMap<>();
+        values.forEach((key, value) -> points.put(Labels.of(label, key), value.doubleValue()));
+        return points;
     }
 }

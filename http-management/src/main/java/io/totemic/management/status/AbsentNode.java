@@ -39,11 +39,8 @@ final class AbsentNode {
         final TerminalText text = new TerminalText(isColoured);
         text.line(TerminalText.RED, "", sentence);
         if (configFile == null) {
-            text.line(
-                    TerminalText.PLAIN,
-                    TerminalText.INDENT,
-                    "an application serves HTTP only if it starts a ManagementServer or, with Spring Boot, sets"
-                            + " totemic.http.address; for a node of totemic node, name its file with --config");
+            text.indented("an application serves HTTP only if it starts a ManagementServer or, with Spring Boot, sets"
+                    + " totemic.http.address; for a node of totemic node, name its file with --config");
             return text.toString();
         }
         text.title(configFile.toString());
@@ -53,12 +50,10 @@ final class AbsentNode {
             if (parsed.config().isPresent()) {
                 describe(parsed.config().get(), text);
             } else {
-                text.line(TerminalText.PLAIN, TerminalText.INDENT, "so a node cannot start with this file");
+                text.indented("so a node cannot start with this file");
             }
         } catch (final IOException unreadable) {
-            text.line(
-                    TerminalText.PLAIN,
-                    TerminalText.INDENT,
+            text.indented(
                     (Files.exists(configFile) ? "cannot be read: " + unreadable.getMessage() : "there is no such file")
                             + "; name another one with --config");
         }
@@ -67,10 +62,7 @@ final class AbsentNode {
 
     private void describe(final ClusterConfig config, final TerminalText text) {
         final String cluster = config.totem().clusterName();
-        text.line(
-                TerminalText.PLAIN,
-                TerminalText.INDENT,
-                cluster.isEmpty() ? "a cluster of" : "cluster " + cluster + ":");
+        text.indented(cluster.isEmpty() ? "a cluster of" : "cluster " + cluster + ":");
         for (final NodeConfig node : config.nodeList().nodes()) {
             text.line(
                     TerminalText.PLAIN,
@@ -79,17 +71,14 @@ final class AbsentNode {
                             + String.join(" ", node.ringAddresses()));
         }
         text.command("start the node of this host with", "totemic node --config " + Shown.word(configFile));
-        text.line(TerminalText.PLAIN, TerminalText.INDENT, "see what it did last with: totemic blackbox --last 10m");
+        text.indented("see what it did last with: totemic blackbox --last 10m");
         final LogTargets log = config.logging().targets();
         if (log.logfile().isOn()) {
             text.title("Last lines of " + log.logfile().path());
-            lastLines(log.logfile().path()).forEach(line -> text.line(TerminalText.PLAIN, TerminalText.INDENT, line));
+            lastLines(log.logfile().path()).forEach(line -> text.indented(line));
         } else if (log.syslog().isOn()) {
             text.title("Log");
-            text.line(
-                    TerminalText.PLAIN,
-                    TerminalText.INDENT,
-                    "it is in syslog: journalctl -t totemic -t corosync -n 20");
+            text.indented("it is in syslog: journalctl -t totemic -t corosync -n 20");
         }
     }
 

@@ -97,20 +97,17 @@ public final class StatusPage {
                     case "quorate" -> "yes" + sinceText() + ": ";
                     default -> "no" + sinceText() + ": ";
                 };
-        text.line(TerminalText.PLAIN, TerminalText.INDENT, state + quorum.explanation());
+        text.indented(state + quorum.explanation());
         if (quorum.mayFail() == null) {
             return;
         }
         final boolean doesDeviceHelp =
                 quorum.mayFailWithDevice() != null && quorum.mayFailWithDevice() > quorum.mayFail();
         if (quorum.mayFail() > 0 || !doesDeviceHelp) {
-            text.line(TerminalText.PLAIN, TerminalText.INDENT, margin(quorum.mayFail()));
+            text.indented(margin(quorum.mayFail()));
         }
         if (doesDeviceHelp) {
-            text.line(
-                    TerminalText.PLAIN,
-                    TerminalText.INDENT,
-                    margin(quorum.mayFailWithDevice()) + ", if the quorum device votes for the rest");
+            text.indented(margin(quorum.mayFailWithDevice()) + ", if the quorum device votes for the rest");
         }
     }
 
@@ -171,7 +168,7 @@ public final class StatusPage {
                     facts.apply(groups.get(i)));
         }
         if (groups.size() > names.size()) {
-            text.line(TerminalText.PLAIN, TerminalText.INDENT, "and " + (groups.size() - names.size()) + " more");
+            text.indented("and " + (groups.size() - names.size()) + " more");
         }
     }
 
@@ -203,7 +200,7 @@ public final class StatusPage {
     private void section(final String title, final List<String> sentences) {
         if (!sentences.isEmpty()) {
             text.title(title);
-            sentences.forEach(sentence -> text.line(TerminalText.PLAIN, TerminalText.INDENT, sentence));
+            sentences.forEach(sentence -> text.indented(sentence));
         }
     }
 

@@ -17,14 +17,12 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.group.GroupMember;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /** Makes a {@link StatusView} of what a node knows. */
 public final class StatusPicture {
@@ -218,13 +216,8 @@ public final class StatusPicture {
     }
 
     static String named(final NodeSet nodes) {
-        return named(StreamSupport.stream(nodes.spliterator(), false)
-                .map(NodeId::toString)
-                .toList());
-    }
-
-    private static String named(final Collection<String> nodes) {
-        return (nodes.size() == 1 ? "node " : "nodes ") + nodes.stream().collect(Collectors.joining(", "));
+        return (nodes.size() == 1 ? "node " : "nodes ")
+                + nodes.asList().stream().map(NodeId::toString).collect(Collectors.joining(", "));
     }
 
     static String count(final long number, final String thing) {

@@ -36,6 +36,10 @@ final class TerminalText {
         line(BOLD, "", title);
     }
 
+    void indented(final String words) {
+        line(PLAIN, INDENT, words);
+    }
+
     /** Writes {@code words} after {@code begin}. Further lines are indented, so that {@code begin} is seen. */
     void line(final String colour, final String begin, final String words) {
         final String further = " ".repeat(begin.length() <= COLUMNS / 2 ? begin.length() : 2 * INDENT.length());
