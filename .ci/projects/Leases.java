@@ -11,7 +11,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 
-/** A Pekko cluster of one takes a lease of Totemic. application.conf has the lines of docs/pekko-cluster.md. */
+/** A Pekko cluster of one takes a lease of Totemic. application.conf has the lines of docs/develop/pekko-cluster.md. */
 public class Leases {
     public static void main(String[] args) throws Exception {
         var config = ConfigFactory.parseString("""

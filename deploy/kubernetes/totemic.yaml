@@ -1,4 +1,4 @@
-# Three nodes. docs/kubernetes.md says how to build the image and create the key.
+# Three nodes. docs/operate/kubernetes.md says how to build the image and create the key.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,4 +1,4 @@
-# Alerts for the nodes of Totemic clusters. docs/metrics.md describes the metrics, docs/troubleshooting.md what to do.
+# Alerts for the nodes of Totemic clusters. docs/reference/metrics.md describes the metrics, docs/operate/troubleshooting.md what to do.
 groups:
   - name: totemic
     rules:

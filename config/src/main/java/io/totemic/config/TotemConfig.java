@@ -10,7 +10,7 @@ import java.util.Objects;
 /**
  * Effective settings of the Totem protocol: values that are not configured are defaults or derived.
  *
- * <p>Source: corosync.conf(5), totem. {@code docs/configuration.md} has defaults, ranges and effects.
+ * <p>Source: corosync.conf(5), totem. {@code docs/reference/configuration.md} has defaults, ranges and effects.
  *
  * @param version always 2
  * @param clusterName name of the cluster; empty if not set

@@ -7,7 +7,7 @@ package io.totemic.config;
 import java.util.List;
 import java.util.Locale;
 
-/** Generates {@code docs/configuration.md} from the catalogue. */
+/** Generates {@code docs/reference/configuration.md} from the catalogue. */
 final class ConfigurationPage {
 
     /** The format of the file, also for {@link ConfigurationManual}. */

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first configuration in docs/pekko.md, taken literally from that page. */
+/** The first configuration in docs/develop/pekko.md, taken literally from that page. */
 final class GuideConfigurationTest {
 
     private static final Path GUIDE = Path.of("..", "docs", "pekko.md");

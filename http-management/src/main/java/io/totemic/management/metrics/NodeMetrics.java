@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The metrics of one node, with names as Prometheus' conventions have them. docs/metrics.md lists them. */
+/** The metrics of one node, with names as Prometheus' conventions have them. docs/reference/metrics.md lists them. */
 public final class NodeMetrics {
 
     private static final double NS_PER_S = TimeUnit.SECONDS.toNanos(1);

@@ -52,7 +52,7 @@ final class DeployedMetricsTest {
 
     @Test
     void shouldDescribeAllMetricsAndNoOthers() throws IOException {
-        final String page = Files.readString(PROJECT.resolve("docs/metrics.md"));
+        final String page = Files.readString(PROJECT.resolve("docs/reference/metrics.md"));
 
         assertThat(namesIn(page)).isEqualTo(names());
     }

@@ -746,7 +746,7 @@ final class CheckersTest {
 
     @Test
     void shouldStandInTheDocumentation() throws IOException {
-        final String documentation = Files.readString(Path.of("../docs/simulation.md"));
+        final String documentation = Files.readString(Path.of("../docs/internals/simulation.md"));
         final String rows = Checkers.ALL.stream()
                 .map(checker -> "| " + checker.id() + " | `"
                         + checker.getClass().getSimpleName() + "` | " + checker.property() + " |\n")

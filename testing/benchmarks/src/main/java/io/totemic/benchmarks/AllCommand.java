@@ -25,10 +25,10 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures all that {@code docs/benchmarks.md} shows. */
+/** Measures all that {@code docs/reference/benchmarks.md} shows. */
 @Command(
         name = "all",
-        description = "Measures all tables of docs/benchmarks.md, and draws its plot. Needs root, an idle machine,"
+        description = "Measures all tables of docs/reference/benchmarks.md, and draws its plot. Needs root, an idle machine,"
                 + " and Debian's corosync, libcpg-dev, gcc, etcd-server and gnuplot-nox.")
 final class AllCommand extends Scenario {
     private enum Part {

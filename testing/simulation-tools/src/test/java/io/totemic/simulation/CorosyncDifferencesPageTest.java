@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the tests and mutants that docs/corosync-differences.md names exist. */
+/** Checks that the tests and mutants that docs/internals/corosync-differences.md names exist. */
 final class CorosyncDifferencesPageTest {
 
     private static final Path HOME = Path.of("../..");

@@ -43,7 +43,7 @@ import java.util.function.ToLongFunction;
  * echo             in every phase: renews a lease of promises
  * </pre>
  *
- * <p>{@link Regime} says what renews the lease. Not thread-safe. Source: {@code docs/lease.md}.
+ * <p>{@link Regime} says what renews the lease. Not thread-safe. Source: {@code docs/internals/lease.md}.
  */
 public final class Lease {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A table of {@code docs/benchmarks.md}.
+ * A table of {@code docs/reference/benchmarks.md}.
  *
  * @param entrants none of them started
  * @param table makes the table from their figures
