@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the committed pages match the catalogue. {@code -Dtotemic.writePages=true} regenerates them. */
 final class ConfigurationPageTest {
 
-    private static final Path PAGE = Path.of("..", "docs", "configuration.md");
+    private static final Path PAGE = Path.of("..", "docs", "reference", "configuration.md");
     private static final Path MANUAL = Path.of("..", "packaging", "src", "main", "man", "corosync.conf.5");
 
     @Test

@@ -41,7 +41,7 @@ public final class NotifydCommand implements Callable<Integer> {
     private static final int DAEMON = 3;
     private static final int NOTICE = 5;
     private static final String NO_SNMP =
-            "SNMP traps are not supported: run a program such as snmptrap with --exec, see docs/operate/running.md";
+            "SNMP traps are not supported: run a program such as snmptrap with --exec, see docs/operate/monitoring.md";
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec specification;

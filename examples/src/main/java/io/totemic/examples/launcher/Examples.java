@@ -48,7 +48,7 @@ public final class Examples {
         if (example == null || arguments.length < 2 || !arguments[1].matches("[123]")) {
             // The script starts the example for Spring Boot itself, from another module.
             System.err.println("usage: ./totemic example {" + String.join("|", ALL.keySet())
-                    + "|spring} {1|2|3} [more], one terminal for each node; see docs/develop/embedding.md");
+                    + "|spring} {1|2|3} [more], one terminal for each node; see docs/develop/choosing.md");
             System.exit(2);
         } else {
             example.run(Arrays.copyOfRange(arguments, 1, arguments.length));

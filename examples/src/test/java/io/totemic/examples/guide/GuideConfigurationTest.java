@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The first configuration in docs/develop/pekko.md, taken literally from that page. */
 final class GuideConfigurationTest {
 
-    private static final Path GUIDE = Path.of("..", "docs", "pekko.md");
+    private static final Path GUIDE = Path.of("..", "docs", "develop", "pekko.md");
     private static final String INDENT = "    ";
     private static final Duration FAIL_OVER = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofSeconds(5);

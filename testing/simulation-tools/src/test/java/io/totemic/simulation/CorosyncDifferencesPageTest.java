@@ -50,7 +50,7 @@ final class CorosyncDifferencesPageTest {
     }
 
     private static String page() throws IOException {
-        return Files.readString(HOME.resolve("docs").resolve("corosync-differences.md"));
+        return Files.readString(HOME.resolve("docs/internals").resolve("corosync-differences.md"));
     }
 
     private static Map<String, String> testSources() throws IOException {

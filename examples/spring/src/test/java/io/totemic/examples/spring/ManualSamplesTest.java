@@ -38,10 +38,11 @@ final class ManualSamplesTest {
     @Test
     void shouldCompileEverySample() throws IOException {
         final List<String> files = new ArrayList<>();
-        try (Stream<Path> docs = Files.list(HOME.resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(HOME.resolve("docs"))) {
             for (final Path page :
                     Stream.concat(Stream.of(HOME.resolve("README.md")), docs).toList()) {
-                if (page.toString().endsWith(".md")) {
+                // The tutorials are whole projects, which .ci/check-projects builds. Decision records quote fragments.
+if (page.toString().endsWith(".md") && !page.getParent().endsWith("start") && !page.getParent().endsWith("decisions")) {
                     files.addAll(samplesOf(page));
                 }
             }
@@ -67,7 +68,7 @@ final class ManualSamplesTest {
                     ? block.group(1).equals("java")
                     : JAVA.matcher(indented).find()) {
                 files.add(write(
-                        page.getFileName().toString().replaceAll("\\W", "_") + (files.size() + 1),
+                        HOME.toAbsolutePath().relativize(page.toAbsolutePath()).toString().replaceAll("\\W", "_") + (files.size() + 1),
                         indented == null ? block.group(2) : indented.indent(-4)));
             }
         }

@@ -1,0 +1,12 @@
+totemic:
+  name: shop
+  peers: [127.0.0.1, 127.0.0.2, 127.0.0.3]
+  key-file: authkey
+
+server:
+  address: 127.0.0.1
+  port: 808${totemic.node-id}
+
+management.endpoint.health:
+  probes.enabled: true
+  group.readiness.include: readinessState,totemic
