@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the versions of the libraries that the application's build has chosen. A node would otherwise end with a bare
- * {@code NoSuchMethodError}, perhaps only at the first write. {@code docs/reference/compatibility.md} has the table of versions.
+ * {@code NoSuchMethodError}, perhaps only at the first write. {@code docs/reference/compatibility.md} has the table of
+ * versions.
  */
 @InternalApi
 public final class Libraries {
@@ -130,7 +131,8 @@ public final class Libraries {
     public IllegalStateException explain(final LinkageError error) {
         return new IllegalStateException(
                 "The libraries on the class path do not fit each other (" + error + "). They are " + listOf("")
-                        + ". Compare mvn dependency:tree with the table of versions in Totemic's docs/reference/compatibility.md",
+                        + ". Compare mvn dependency:tree with the table of versions in Totemic's"
+                        + " docs/reference/compatibility.md",
                 error);
     }
 

@@ -58,7 +58,7 @@ public final class NodeMetrics {
         final NodeConfig self = view.self();
         families.info(
                 "node",
-                "The node that these metrics are of.",
+                "The node that these metrics belong to.",
                 Labels.of("cluster", sources.cluster(), "node", self.nodeId().toString(), "name", self.name()));
         final TreeMap<String, Integer> states = new TreeMap<>();
         for (final StateName state : StateName.values()) {
@@ -66,14 +66,18 @@ public final class NodeMetrics {
                     state.name().toLowerCase(Locale.ROOT),
                     isOne(view.membership().state() == state));
         }
-        families.gauge("ring_state", "1 for the state that the node is in, 0 for the others.", "state", states);
+        families.gauge("ring_state", "1 for the state that the node is in, 0 for the other states.", "state", states);
         final TreeMap<String, Integer> members = new TreeMap<>();
         view.configured().forEach(node -> members.put(node.nodeId().toString(), 0));
         view.membership().members().forEach(member -> members.put(member.toString(), 1));
-        families.gauge("node_member", "1 for each node that is on the ring, 0 for the absent ones.", "node", members);
+        families.gauge(
+                "node_member",
+                "1 for each node on the ring, 0 for each configured node that is absent.",
+                "node",
+                members);
         families.gauge(
                 "node_sick",
-                "1 for each node that runs but holds up the others, by its symptom.",
+                "1 for each node that runs but holds up the others.",
                 sources.sickNodes().stream()
                         .collect(Collectors.toMap(
                                 sick -> Labels.of(
@@ -83,80 +87,91 @@ public final class NodeMetrics {
                                         sick.symptom().label()),
                                 sick -> 1.0)));
         final RingMeter meter = sources.meter();
-        families.counter("ring_changes", "New rings, by what ended the one before.", "cause", meter.ringsByCause());
+        families.counter("ring_changes", "New rings, by what ended the previous ring.", "cause", meter.ringsByCause());
         families.histogram(
                 "ring_rotation_seconds",
-                "How long the token took from one visit of the node to the next.",
+                "Time between two visits of the token to this node.",
                 meter.rotations().snapshot());
         families.gauge(
                 "ring_backlog_messages",
-                "Messages that waited at all members when the token was last here.",
+                "Messages waiting to be sent on all members, at the last visit of the token.",
                 meter.token().map(OrfToken::backlogMessages).orElse(0));
         families.gauge(
                 "link_faults",
-                "Links between other nodes that keep them from forming one ring.",
+                "Faulty links that keep nodes off the ring.",
                 view.membership().linkFaults().size());
     }
 
     private void messages() {
         final RingMeter meter = sources.meter();
-        families.counter("sent_messages", "Messages of this node.", meter.get(Counter.SENT_MESSAGES));
-        families.counter("sent_bytes", "Bytes of these messages.", meter.get(Counter.SENT_BYTES));
+        families.counter("sent_messages", "Messages that this node has sent.", meter.get(Counter.SENT_MESSAGES));
+        families.counter(
+                "sent_bytes", "Bytes of the sent messages, including their headers.", meter.get(Counter.SENT_BYTES));
         families.counter(
                 "delivered_messages",
-                "Messages of all nodes that were delivered here.",
+                "Messages from all nodes that this node has delivered.",
                 meter.get(Counter.DELIVERED_MESSAGES));
-        families.counter("delivered_bytes", "Bytes of these messages.", meter.get(Counter.DELIVERED_BYTES));
+        families.counter(
+                "delivered_bytes",
+                "Bytes of the delivered messages, including their headers.",
+                meter.get(Counter.DELIVERED_BYTES));
         families.histogram(
                 "message_safe_seconds",
-                "How long it took until the node knew that all members had a message of its own.",
+                "Time from sending a message until this node knows that all members have it, for a sample of messages.",
                 meter.spreads().snapshot());
         final TrackerStatus tracker = sources.view().tracker();
-        families.counter("received_frames", "Data frames from the network.", tracker.receivedFrames());
-        families.counter("duplicate_frames", "Data frames that the node had already.", tracker.duplicateFrames());
+        families.counter("received_frames", "Data frames received from the network.", tracker.receivedFrames());
         families.counter(
-                "requested_frames", "Data frames that the node missed and requested.", tracker.requestedFrames());
+                "duplicate_frames", "Received data frames that this node already had.", tracker.duplicateFrames());
+        families.counter(
+                "requested_frames", "Data frames that this node missed and requested.", tracker.requestedFrames());
         families.counter(
                 "retransmitted_frames",
-                "Data frames that the node sent again for others.",
+                "Data frames that this node sent again for other nodes.",
                 tracker.retransmittedFrames());
         final TreeMap<String, Long> slow = new TreeMap<>();
         tracker.timesSlow().forEach((node, times) -> slow.put(node.toString(), times));
-        families.counter("slow_receptions", "How often the ring had to wait for a node.", "node", slow);
+        families.counter("slow_receptions", "Times that the ring had to wait for a node.", "node", slow);
         final TreeMap<String, Long> drops = new TreeMap<>();
         sources.view()
                 .drops()
                 .forEach((fault, count) ->
                         drops.put(fault.name().toLowerCase(Locale.ROOT).replace('_', '-'), count));
-        families.counter("dropped_frames", "Frames from the network that were not accepted.", "kind", drops);
+        families.counter("dropped_frames", "Frames from the network that this node refused.", "kind", drops);
         families.counter(
                 "forged_frames", "Frames in the name of a node that cannot have sent them.", tracker.forgedFrames());
     }
 
     private void quorum() {
         final var verdict = sources.view().verdict();
-        families.gauge("quorate", "1 with quorum, 0 without or while a ring is formed.", isOne(verdict.isQuorate()));
+        families.gauge("quorate", "1 with quorum, 0 without quorum or while a ring forms.", isOne(verdict.isQuorate()));
         families.gauge("votes", "Votes that are present.", verdict.totalVotes());
-        families.gauge("expected_votes", "Votes of all configured nodes.", verdict.expectedVotes());
+        families.gauge(
+                "expected_votes",
+                "Votes that are expected, normally those of all configured nodes.",
+                verdict.expectedVotes());
         families.gauge("quorum_votes", "Votes that are needed for quorum.", verdict.quorum());
         families.gauge(
                 "quorum_lease_seconds",
-                "How long quorum may be relied on if no other token arrives.",
+                "Time until this node's lease expires, unless it is renewed.",
                 sources.lease().toMillis() / MS_PER_S);
     }
 
     private void links() {
-        families.gauge("link_up", "1 unless the link to the node is down.", byLink(link -> link.isConnected() ? 1 : 0));
-        families.gauge("link_used", "1 if frames to the node take this link.", byLink(link -> link.isUsed() ? 1 : 0));
+        families.gauge(
+                "link_up",
+                "0 if the link to the peer is down, otherwise 1.",
+                byLink(link -> link.isConnected() ? 1 : 0));
+        families.gauge("link_used", "1 if frames to the peer take this link.", byLink(link -> link.isUsed() ? 1 : 0));
         families.gauge(
                 "link_latency_seconds",
-                "Mean round trip to the node.",
+                "Mean round-trip time to the peer.",
                 byLink(link -> link.latency().meanNs() / NS_PER_S));
-        families.gauge("link_mtu_bytes", "Longest UDP payload that reaches the node.", byLink(LinkStatus::mtuBytes));
-        families.counter("link_downs", "Times that the link to the node has gone down.", byLink(LinkStatus::downCount));
-        families.counter("link_sent_bytes", "Bytes sent to the node.", byLink(link ->
+        families.gauge("link_mtu_bytes", "Longest UDP payload that reaches the peer.", byLink(LinkStatus::mtuBytes));
+        families.counter("link_downs", "Times that the link to the peer has gone down.", byLink(LinkStatus::downCount));
+        families.counter("link_sent_bytes", "Bytes sent to the peer.", byLink(link ->
                 (double) link.total().sentBytes()));
-        families.counter("link_received_bytes", "Bytes received from the node.", byLink(link ->
+        families.counter("link_received_bytes", "Bytes received from the peer.", byLink(link ->
                 (double) link.total().receivedBytes()));
     }
 
@@ -174,54 +189,63 @@ public final class NodeMetrics {
     private void disturbances() {
         families.gauge(
                 "last_will",
-                "1 if the other nodes will be told when this process ends, else 0.",
+                "1 if the other nodes will be told when this process ends, otherwise 0.",
                 isOne(sources.host().isWillKept()));
         final JournalPage journal = sources.journal();
         families.counter(
                 "pauses",
-                "Times in which the node should have run but did not.",
+                "Times that this node should have run but did not.",
                 journal.pauses().count());
         final long pausedNs = sources.meter().get(Counter.PAUSED_NS);
         final long forGcNs = sources.meter().get(Counter.PAUSED_FOR_GC_NS);
         families.counter(
                 "paused_seconds",
-                "Length of these pauses, by what took the time.",
+                "Total length of this node's pauses.",
                 "cause",
                 new TreeMap<>(Map.of("gc", forGcNs / NS_PER_S, "other", (pausedNs - forGcNs) / NS_PER_S)));
         families.counter(
                 "late_tokens",
-                "Tokens that arrived so late that they were nearly lost.",
+                "Tokens that arrived shortly before the token timeout.",
                 journal.lateTokens().count());
     }
 
     private void groups() {
         final CpgCounters counters = sources.groupCounters();
         families.gauge(
-                "groups", "Process groups with members.", sources.groups().size());
+                "groups", "Process groups that have members.", sources.groups().size());
         families.gauge(
                 "group_members",
-                "Members of all groups together.",
+                "Members of all groups on all nodes.",
                 sources.groups().values().stream().mapToInt(List::size).sum());
-        families.gauge("local_group_members", "Those on this node.", counters.localMembers());
+        families.gauge("local_group_members", "Members of all groups on this node.", counters.localMembers());
         families.gauge(
-                "slow_members_backlog_bytes", "What waits for slow members on this node.", counters.backlogBytes());
+                "slow_members_backlog_bytes",
+                "Size of the events that wait for slow group members on this node.",
+                counters.backlogBytes());
         families.counter(
-                "slow_members_throttles", "How often the ring was throttled for them.", counters.throttlings());
-        families.counter("evicted_members", "Members that were evicted because they hung.", counters.evicted());
+                "slow_members_throttles",
+                "Times that the ring was throttled for slow group members.",
+                counters.throttlings());
+        families.counter("evicted_members", "Group members that were evicted because they hung.", counters.evicted());
         final TreeMap<String, Integer> serving = new TreeMap<>();
         for (final Replicas.Status replica : sources.replicas()) {
             serving.merge(replica.group(), isOne(replica.isServing()), Math::min);
         }
-        families.gauge("replica_serving", "1 for each replica on this node that serves, else 0.", "group", serving);
+        families.gauge(
+                "replica_serving", "1 if this node's replica of a state serves calls, otherwise 0.", "group", serving);
     }
 
     private void clients() {
         final ClientBudget.Usage usage = sources.host().clients().usage();
         families.gauge(
-                "client_budget_used_bytes", "Memory that C programs and clients of HTTP hold.", usage.usedBytes());
-        families.gauge("client_budget_limit_bytes", "Memory that they may hold.", usage.limitBytes());
+                "client_budget_used_bytes",
+                "Memory that this node holds for C programs and HTTP clients.",
+                usage.usedBytes());
+        families.gauge("client_budget_limit_bytes", "Memory that this node may hold for clients.", usage.limitBytes());
         families.counter(
-                "client_budget_refusals", "Their requests that were refused or had to wait.", usage.refusals());
+                "client_budget_refusals",
+                "Requests refused or delayed, and clients disconnected, because the budget was full.",
+                usage.refusals());
     }
 
     private static int isOne(final boolean condition) {

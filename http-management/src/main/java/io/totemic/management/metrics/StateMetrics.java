@@ -17,32 +17,37 @@ final class StateMetrics {
     private StateMetrics() {}
 
     static void addTo(final MetricFamilies families, final BudgetUse budget, final List<StateUse> states) {
-        families.gauge(
-                "state_budget_used_bytes", "Memory that all replicated states need together.", budget.usedBytes());
+        families.gauge("state_budget_used_bytes", "Memory that all states need together.", budget.usedBytes());
         families.gauge("state_budget_limit_bytes", "The smallest budget of all nodes.", budget.limitBytes());
         families.counter(
-                "state_budget_refusals", "Calls on this node that the budget had no room for.", budget.refusals());
+                "state_budget_refusals",
+                "Calls on this node that were refused because the budget was full.",
+                budget.refusals());
         families.gauge(
-                "state_log_tail_bytes", "Commands that are kept for replicas that catch up.", budget.logTailBytes());
+                "state_log_tail_bytes",
+                "Size of the recent commands that this node keeps for replicas that catch up.",
+                budget.logTailBytes());
         families.gauge(
                 "state_used_bytes",
-                "Size of a state, as its limit counts it.",
+                "Size of a state, as counted against its own limit.",
                 byGroup(states, state -> state.footprint().bytes()));
         families.gauge(
                 "state_heap_bytes",
-                "Memory that a state takes of the budget.",
+                "Memory of a state, as counted against the budget.",
                 byGroup(states, state -> state.footprint().heapBytes()));
         final List<StateUse> limited = states.stream()
                 .filter(state -> state.footprint().limitBytes() > 0)
                 .toList();
-        families.gauge("state_limit_bytes", "Limit of a map or lock table.", byGroup(limited, state -> state.footprint()
-                .limitBytes()));
         families.gauge(
-                "state_entries", "Entries of a map, or locks in use.", byGroup(limited, state -> state.footprint()
-                        .entries()));
+                "state_limit_bytes", "Size limit of a map or lock table.", byGroup(limited, state -> state.footprint()
+                        .limitBytes()));
+        families.gauge(
+                "state_entries",
+                "Entries of a map, or locks in use in a lock table.",
+                byGroup(limited, state -> state.footprint().entries()));
         families.counter(
                 "state_refusals",
-                "Calls on this node that a full state or budget has refused.",
+                "Calls on this node that were refused because the state or the budget was full.",
                 byGroup(limited, StateUse::refusals));
     }
 

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,6 +56,29 @@ final class DeployedMetricsTest {
         final String page = Files.readString(PROJECT.resolve("docs/reference/metrics.md"));
 
         assertThat(namesIn(page)).isEqualTo(names());
+    }
+
+    /** The page chooses the section of each metric and names its labels. Type and meaning come from the code. */
+    @Test
+    void shouldGenerateTheRowOfEachMetric() throws IOException {
+        final Path file = PROJECT.resolve("docs/reference/metrics.md");
+        String page = Files.readString(file);
+        for (final MetricSnapshot metric : metrics()) {
+            final String type =
+                    metric.getClass().getSimpleName().replace("Snapshot", "").toLowerCase(Locale.ROOT);
+            final String name = "`" + metric.getMetadata().getName() + "(?:_total|_info)?`";
+            final Matcher row = Pattern.compile("(?m)^\\| (" + name + ") \\|.*?\\|(.*?)\\|.*$")
+                    .matcher(page);
+            assertThat(row.find()).as("a row for %s", name).isTrue();
+            metric.getDataPoints().forEach(point -> assertThat(point.getLabels().stream())
+                    .allMatch(label -> row.group(2).contains(label.getName())));
+            page = row.replaceFirst(
+                    "| $1 | " + type + " |$2| " + metric.getMetadata().getHelp() + " |");
+        }
+        if (Boolean.getBoolean("totemic.writePages")) {
+            Files.writeString(file, page);
+        }
+        assertThat(file).as("regenerate with -Dtotemic.writePages=true").hasContent(page);
     }
 
     @Test

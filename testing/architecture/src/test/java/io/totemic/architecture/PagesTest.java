@@ -4,8 +4,6 @@
  */
 package io.totemic.architecture;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -18,6 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The links to the pages of the manual have targets, and the tutorials show the projects that are built. */
 final class PagesTest {
@@ -40,30 +40,44 @@ final class PagesTest {
         assertThat(dead).isEmpty();
     }
 
-    @Test void shouldListEachPageInTheIndex() throws IOException {
-final Path docs = HOME.resolve("docs");
-assertThat(Files.readString(docs.resolve("README.md"))).contains(pages().stream()
-.filter(page -> docs.equals(page.getParent().getParent()) && !page.getParent().endsWith("decisions"))
-.map(page -> "(" + docs.relativize(page) + ")").toList());
-}
+    @Test
+    void shouldListEachPageInTheIndex() throws IOException {
+        final Path docs = HOME.resolve("docs");
+        assertThat(Files.readString(docs.resolve("README.md")))
+                .contains(pages().stream()
+                        .filter(page -> docs.equals(page.getParent().getParent())
+                                && !page.getParent().endsWith("decisions"))
+                        .map(page -> "(" + docs.relativize(page) + ")")
+                        .toList());
+    }
 
-@Test void shouldNameOnlyPagesThatExistInCodeAndMessages() throws IOException {
-final Pattern page = Pattern.compile("docs/[\\w/-]+\\.md");
-for (final Path file : LineLengthTest.files()) {
-if (!file.toString().endsWith(".md")) {
-assertThat(page.matcher(Files.readString(file)).results().map(found -> HOME.resolve(found.group()))).as(file.toString()).allMatch(Files::exists);
-}}}
+    @Test
+    void shouldNameOnlyPagesThatExistInCodeAndMessages() throws IOException {
+        final Pattern page = Pattern.compile("docs/[\\w/-]+\\.md");
+        for (final Path file : LineLengthTest.files()) {
+            if (!file.toString().endsWith(".md")) {
+                assertThat(page.matcher(Files.readString(file)).results().map(found -> HOME.resolve(found.group())))
+                        .as(file.toString())
+                        .allMatch(Files::exists);
+            }
+        }
+    }
 
-@ParameterizedTest @ValueSource(strings = {"java", "spring-boot", "pekko"})
-void shouldShowEachFileOfATutorialAsItIsBuilt(final String name) throws IOException {
-final String page = Files.readString(HOME.resolve("docs/start/" + name + ".md"));
-final Path project = HOME.resolve("examples/tutorials/" + name);
-try (Stream<Path> sources = Files.walk(project.resolve("src"))) {
-for (final Path file : Stream.concat(Stream.of(project.resolve("pom.xml")), sources).filter(Files::isRegularFile).toList()) {
-assertThat(page).containsSubsequence("`" + project.relativize(file) + "`", Files.readString(file));
-}}}
+    @ParameterizedTest
+    @ValueSource(strings = {"java", "spring-boot", "pekko"})
+    void shouldShowEachFileOfATutorialAsItIsBuilt(final String name) throws IOException {
+        final String page = Files.readString(HOME.resolve("docs/start/" + name + ".md"));
+        final Path project = HOME.resolve("examples/tutorials/" + name);
+        try (Stream<Path> sources = Files.walk(project.resolve("src"))) {
+            for (final Path file : Stream.concat(Stream.of(project.resolve("pom.xml")), sources)
+                    .filter(Files::isRegularFile)
+                    .toList()) {
+                assertThat(page).containsSubsequence("`" + project.relativize(file) + "`", Files.readString(file));
+            }
+        }
+    }
 
-private static boolean leadsSomewhere(final Path from, final String file, final String heading) throws IOException {
+    private static boolean leadsSomewhere(final Path from, final String file, final String heading) throws IOException {
         final Path target = file.isEmpty() ? from : from.resolveSibling(file).normalize();
         return Files.exists(target) && (heading == null || anchorsOf(target).contains(heading));
     }

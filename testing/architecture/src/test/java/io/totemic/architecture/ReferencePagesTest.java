@@ -5,53 +5,67 @@
 package io.totemic.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
-import java.lang.reflect.Field;
-import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
-import io.totemic.daemon.Daemon;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.daemon.Daemon;
+import io.totemic.management.status.StatusClient;
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Generates reference pages, and compares them with the committed ones. */
 final class ReferencePagesTest {
-private static final Path HOME = Path.of("../..");
+    private static final Path HOME = Path.of("../..");
 
-/** These commands start without picocli, and have their help in a constant of these classes. */
-private static final Map<String, String> OWN_HELP = Map.of("status", "io.totemic.management.status.StatusClient", "quorumtool", "io.totemic.ipc.core.tool.QuorumArguments", "cfgtool", "io.totemic.ipc.core.tool.CfgArguments", "cmapctl", "io.totemic.ipc.core.tool.CmapArguments", "cpgtool", "io.totemic.ipc.core.tool.CpgArguments");
-
-@Test void shouldDescribeEachCommand() throws Exception {
-final StringBuilder page = new StringBuilder("""
+    @Test
+    void shouldDescribeEachCommand() throws Exception {
+        final StringBuilder page = new StringBuilder("""
                 # Commands
 
                 The build generates this page from the help of each command. In the source tree, run `./totemic`. The
                 packages install it as `totemic`, and its tools also under the names that Corosync gives them.
                 [Simulation](../internals/simulation.md) describes the commands for testing Totemic itself.
                 """);
-describe(Daemon.commandLine(), "##", page);
-assertCommitted("commands.md", page);
-}
+        describe(Daemon.commandLine(), "##", page);
+        assertCommitted("commands.md", page);
+    }
 
-private static void describe(final CommandLine parent, final String level, final StringBuilder page) throws ReflectiveOperationException {
-for (final CommandLine command : parent.getSubcommands().values()) {
-if (!command.getCommandSpec().usageMessage().hidden()) {
-page.append("\n%s %s\n\n```text\n%s\n```\n".formatted(level, command.getCommandSpec().qualifiedName(), helpOf(command).strip()));
-describe(command, level + "#", page);
-}}}
+    private static void describe(final CommandLine parent, final String level, final StringBuilder page)
+            throws ReflectiveOperationException {
+        for (final CommandLine command : parent.getSubcommands().values()) {
+            if (!command.getCommandSpec().usageMessage().hidden()) {
+                page.append("\n%s %s\n\n%s\n"
+                        .formatted(level, command.getCommandSpec().qualifiedName(), helpOf(command)));
+                describe(command, level + "#", page);
+            }
+        }
+    }
 
-private static String helpOf(final CommandLine command) throws ReflectiveOperationException {
-if (!OWN_HELP.containsKey(command.getCommandName())) { return command.setUsageHelpWidth(110).getUsageMessage(CommandLine.Help.Ansi.OFF); }
-final Field help = Class.forName(OWN_HELP.get(command.getCommandName())).getDeclaredField("USAGE");
-help.setAccessible(true);
-return (String) help.get(null);
-}
+    private static String helpOf(final CommandLine command) throws ReflectiveOperationException {
+        final String name = command.getCommandName();
+        if (List.of("quorumtool", "cfgtool", "cmapctl", "cpgtool").contains(name)) {
+            return "%s%nIt takes the options of `corosync-%s`, and has the man page of that name."
+                    .formatted(command.getCommandSpec().usageMessage().description()[0], name);
+        }
+        String help = command.setUsageHelpWidth(110).getUsageMessage(CommandLine.Help.Ansi.OFF);
+        if (name.equals("status")) {
+            // This command starts without picocli, which is faster.
+            final Field usage = StatusClient.class.getDeclaredField("USAGE");
+            usage.setAccessible(true);
+            help = (String) usage.get(null);
+        }
+        return "```text\n" + help.strip() + "\n```";
+    }
 
-@Test void shouldDescribeEachSetting() throws IOException {
-final StringBuilder page = new StringBuilder("""
+    @Test
+    void shouldDescribeEachSetting() throws IOException {
+        final StringBuilder page = new StringBuilder("""
                 # Application settings
 
                 These settings apply to a node inside a JVM application. The build generates this page from the files
@@ -66,15 +80,21 @@ final StringBuilder page = new StringBuilder("""
                 The keys of [corosync.conf](configuration.md) go below `totemic.cluster`. So `silence`, which is in the
                 section `totemic` of that file, becomes `totemic.cluster.totemic.silence`.
                 """);
-for (final Map.Entry<String, String> module : List.of(Map.entry("The node", "node"), Map.entry("HTTP", "http-management"), Map.entry("Pekko Cluster", "integrations/pekko-coordination"), Map.entry("The thread of the protocol", "totem-actors"), Map.entry("The thread for Corosync clients", "integrations/corosync-ipc"))) {
-final Path defaults = HOME.resolve(module.getValue()).resolve("src/main/resources/reference.conf");
-page.append("\n## %s\n\n```hocon\n%s```\n".formatted(module.getKey(), Files.readString(defaults)));
-}
-assertCommitted("settings.md", page);
-}
+        for (final Map.Entry<String, String> module : List.of(
+                Map.entry("The node", "node"),
+                Map.entry("HTTP", "http-management"),
+                Map.entry("Pekko Cluster", "integrations/pekko-coordination"),
+                Map.entry("The thread of the protocol", "totem-actors"),
+                Map.entry("The thread for Corosync clients", "integrations/corosync-ipc"))) {
+            final Path defaults = HOME.resolve(module.getValue()).resolve("src/main/resources/reference.conf");
+            page.append("\n## %s\n\n```hocon\n%s```\n".formatted(module.getKey(), Files.readString(defaults)));
+        }
+        assertCommitted("settings.md", page);
+    }
 
-@Test void shouldDescribeEachRoute() throws IOException {
-final StringBuilder page = new StringBuilder("""
+    @Test
+    void shouldDescribeEachRoute() throws IOException {
+        final StringBuilder page = new StringBuilder("""
                 # Routes
 
                 The build generates this page from the OpenAPI description that each node serves at `/openapi.json`.
@@ -84,19 +104,28 @@ final StringBuilder page = new StringBuilder("""
                 | route | what it answers or does | parameters | always needs a token or certificate |
                 |---|---|---|---|
                 """);
-final Path file = HOME.resolve("http-management/src/main/resources/io/totemic/management/openapi.json");
-final JsonNode paths = new ObjectMapper().readTree(file.toFile()).get("paths");
-for (final Map.Entry<String, JsonNode> path : paths.properties()) {
-for (final Map.Entry<String, JsonNode> method : path.getValue().properties()) {
-final JsonNode route = method.getValue();
-page.append("| `%S %s` | %s | %s | %s |\n".formatted(method.getKey(), path.getKey(), route.get("summary").asText(), String.join(", ", route.path("parameters").findValuesAsText("name")), route.has("security") ? "yes" : "no"));
-}}
-assertCommitted("routes.md", page);
-}
+        final Path file = HOME.resolve("http-management/src/main/resources/io/totemic/management/openapi.json");
+        final JsonNode paths = new ObjectMapper().readTree(file.toFile()).get("paths");
+        for (final Map.Entry<String, JsonNode> path : paths.properties()) {
+            for (final Map.Entry<String, JsonNode> method : path.getValue().properties()) {
+                final JsonNode route = method.getValue();
+                page.append("| `%S %s` | %s | %s | %s |\n"
+                        .formatted(
+                                method.getKey(),
+                                path.getKey(),
+                                route.get("summary").asText(),
+                                String.join(", ", route.path("parameters").findValuesAsText("name")),
+                                route.has("security") ? "yes" : "no"));
+            }
+        }
+        assertCommitted("routes.md", page);
+    }
 
-private static void assertCommitted(final String name, final StringBuilder generated) throws IOException {
-final Path page = HOME.resolve("docs/reference").resolve(name);
-if (Boolean.getBoolean("totemic.writePages")) { Files.writeString(page, generated); }
-assertThat(page).as("regenerate with -Dtotemic.writePages=true").hasContent(generated.toString());
-}
+    private static void assertCommitted(final String name, final StringBuilder generated) throws IOException {
+        final Path page = HOME.resolve("docs/reference").resolve(name);
+        if (Boolean.getBoolean("totemic.writePages")) {
+            Files.writeString(page, generated);
+        }
+        assertThat(page).as("regenerate with -Dtotemic.writePages=true").hasContent(generated.toString());
+    }
 }
