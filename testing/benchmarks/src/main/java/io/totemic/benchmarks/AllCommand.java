@@ -28,8 +28,9 @@ import picocli.CommandLine.Option;
 /** Measures all that {@code docs/reference/benchmarks.md} shows. */
 @Command(
         name = "all",
-        description = "Measures all tables of docs/reference/benchmarks.md, and draws its plot. Needs root, an idle machine,"
-                + " and Debian's corosync, libcpg-dev, gcc, etcd-server and gnuplot-nox.")
+        description =
+                "Measures all tables of docs/reference/benchmarks.md, and draws its plot. Needs root, an idle machine,"
+                        + " and Debian's corosync, libcpg-dev, gcc, etcd-server and gnuplot-nox.")
 final class AllCommand extends Scenario {
     private enum Part {
         OUTAGES,

@@ -80,10 +80,11 @@ public final class CompareLinksCommand extends Scenario {
                 report().claim(oursMs <= LIMITS_MS.get(mode), "%s: at most %d ms", mode, LIMITS_MS.get(mode));
                 if (corosyncCuts > 0) {
                     CorosyncPackages.require();
-                    report().claim(
-                                    oursMs < longestDelayMs(Contender.COROSYNC_KNET, mode, corosyncCuts),
-                                    "%s: shorter than with Corosync",
-                                    mode);
+                    final double theirsMs = longestDelayMs(Contender.COROSYNC_KNET, mode, corosyncCuts);
+                    // In active mode a cut delays neither system, so the figures would only compare their pauses.
+                    if (mode.equals("passive")) {
+                        report().claim(oursMs < theirsMs, "%s: shorter than with Corosync", mode);
+                    }
                 }
             }
             if (pairs > 0) {
