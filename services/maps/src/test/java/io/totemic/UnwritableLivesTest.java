@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real node whose file of lives cannot be written for a while. */
+@Tag("full")
 final class UnwritableLivesTest {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
 

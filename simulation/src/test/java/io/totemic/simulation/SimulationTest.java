@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Seeds that every build runs. */
 @Tag("virtual")
+@Tag("full")
+@Tag("virtual")
 final class SimulationTest {
 
     private static final SimulationOptions CALM = new SimulationOptions(3, 5_000_000_000L, FaultProfile.CALM);
@@ -35,7 +37,6 @@ final class SimulationTest {
     }
 
     @Test
-    @Tag("full")
     void shouldHoldAllPropertiesInMoreSeeds() {
         assertAllProperties(41, 120);
     }
@@ -57,7 +58,6 @@ final class SimulationTest {
     }
 
     @Test
-    @Tag("full")
     void shouldHoldAllPropertiesForOtherNumbersOfNodes() {
         try (Simulation simulation = new Simulation()) {
             for (final int nodes : new int[] {1, 2, 3, 7}) {

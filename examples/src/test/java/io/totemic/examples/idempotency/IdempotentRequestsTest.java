@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
+@Tag("virtual")
 final class IdempotentRequestsTest {
 
     private static final Duration STEP = Duration.ofMillis(500);

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
+@Tag("virtual")
 final class LeaderElectionTest {
 
     private static final Duration STEP = Duration.ofMillis(50);

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
+@Tag("virtual")
 final class RateLimitTest {
 
     private static final int PERMITS = 4;

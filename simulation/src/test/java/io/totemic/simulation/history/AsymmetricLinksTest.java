@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
  * Settling}), and become one again when the cut ends ({@code Liveness}).
  */
 @Tag("virtual")
+@Tag("full")
+@Tag("virtual")
 final class AsymmetricLinksTest {
 
     private static final Duration CUT = Duration.ofSeconds(4);
@@ -110,7 +112,6 @@ final class AsymmetricLinksTest {
     }
 
     @Test
-    @Tag("full")
     void shouldComeToRestUnderAnyPatternAndHealAfterIt() {
         assertRestUnderPatterns(1, 60);
     }
@@ -135,7 +136,6 @@ final class AsymmetricLinksTest {
 
     /** Two nodes that miss each other both wanted the same ring, and the one that was not chosen spoilt each merge. */
     @Test
-    @Tag("full")
     void shouldLetARingMergeWithOneOfTwoNodesThatWantIt() {
         try (Simulation simulation = new Simulation()) {
             final SimulationOptions options = new SimulationOptions(7, 20_000_000_000L, FaultProfile.SILENT_LINKS);
@@ -144,7 +144,6 @@ final class AsymmetricLinksTest {
     }
 
     @Test
-    @Tag("full")
     void shouldComeToRestWithSilenceToo() {
         try (Simulation simulation = new Simulation()) {
             final SimulationOptions options = new SimulationOptions(5, 20_000_000_000L, FaultProfile.SILENT_LINKS);

@@ -16,9 +16,12 @@ import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Senders that have to wait for others. */
+@Tag("full")
+@Tag("virtual")
 final class FlowControlTest {
 
     private static final Duration END = at(14_000);

@@ -12,9 +12,12 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nobody waits for a node that has sent LEAVE, whatever the others are doing at that time. */
+@Tag("full")
+@Tag("virtual")
 final class LeaveTest {
 
     private static final int NODES = 4;

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.RunRecord;
 import io.totemic.simulation.Simulation;
 import io.totemic.simulation.schedule.FaultProfile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Configuration files that are reloaded while the network splits and nodes crash. */
+@Tag("full")
+@Tag("virtual")
 final class ReloadTest {
 
     private static final long DURATION_NS = 8_000_000_000L;

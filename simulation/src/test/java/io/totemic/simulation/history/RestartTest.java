@@ -17,9 +17,12 @@ import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that come back, and what they know from before. */
+@Tag("full")
+@Tag("virtual")
 final class RestartTest {
 
     private static final NodeSet ALL = nodes(1, 2, 3);

@@ -19,9 +19,12 @@ import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tokens that arrive, and messages that do not. */
+@Tag("full")
+@Tag("virtual")
 final class RetransmissionTest {
 
     private static final Duration BEGIN = at(3_000);

@@ -13,6 +13,7 @@ import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A cluster whose ring sequences are just below 2^63 or 2^64 continues beyond that limit, even with a node that has
  * lost its disk.
  */
+@Tag("full")
+@Tag("virtual")
 final class RingSequenceLimitTest {
 
     private static final Duration END = Duration.ofSeconds(20);

@@ -19,9 +19,12 @@ import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rings that have formed, but whose services are not synchronised yet. */
+@Tag("full")
+@Tag("virtual")
 final class SynchronisationTest {
 
     private static final NodeSet ALL = nodes(1, 2, 3);

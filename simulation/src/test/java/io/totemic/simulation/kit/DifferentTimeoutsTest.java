@@ -11,11 +11,14 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.schedule.FaultProfile;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Nodes whose token timeouts differ, because they have not changed at the same time. The checkers require that a node
  * that is cut off loses its quorum lease before the others have quorum without it.
  */
+@Tag("full")
+@Tag("virtual")
 final class DifferentTimeoutsTest {
 
     private static final List<Integer> TOKENS_MS = List.of(300, 1_000, 5_000);

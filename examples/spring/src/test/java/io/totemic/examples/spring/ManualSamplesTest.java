@@ -42,7 +42,9 @@ final class ManualSamplesTest {
             for (final Path page :
                     Stream.concat(Stream.of(HOME.resolve("README.md")), docs).toList()) {
                 // The tutorials are whole projects, which .ci/check-projects builds. Decision records quote fragments.
-if (page.toString().endsWith(".md") && !page.getParent().endsWith("start") && !page.getParent().endsWith("decisions")) {
+                if (page.toString().endsWith(".md")
+                        && !page.getParent().endsWith("start")
+                        && !page.getParent().endsWith("decisions")) {
                     files.addAll(samplesOf(page));
                 }
             }
@@ -68,7 +70,11 @@ if (page.toString().endsWith(".md") && !page.getParent().endsWith("start") && !p
                     ? block.group(1).equals("java")
                     : JAVA.matcher(indented).find()) {
                 files.add(write(
-                        HOME.toAbsolutePath().relativize(page.toAbsolutePath()).toString().replaceAll("\\W", "_") + (files.size() + 1),
+                        HOME.toAbsolutePath()
+                                        .relativize(page.toAbsolutePath())
+                                        .toString()
+                                        .replaceAll("\\W", "_")
+                                + (files.size() + 1),
                         indented == null ? block.group(2) : indented.indent(-4)));
             }
         }

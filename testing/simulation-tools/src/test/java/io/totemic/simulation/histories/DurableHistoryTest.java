@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.kit.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("full")
+@Tag("virtual")
 final class DurableHistoryTest {
 
     @ParameterizedTest

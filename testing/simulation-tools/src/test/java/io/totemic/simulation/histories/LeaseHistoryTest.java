@@ -21,11 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases on nodes that differ in timers, clocks and builds. */
+@Tag("full")
+@Tag("virtual")
 final class LeaseHistoryTest {
 
     private static final Duration A_WHILE = Duration.ofSeconds(20);

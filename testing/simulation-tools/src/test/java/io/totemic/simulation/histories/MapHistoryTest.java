@@ -15,6 +15,8 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
+@Tag("virtual")
 final class MapHistoryTest {
 
     @Test
@@ -39,8 +41,6 @@ final class MapHistoryTest {
 
     /** The ban of a node that had stalled was prolonged after the faults had ended. */
     @Test
-    @Tag("full")
-    @Tag("virtual")
     void shouldSettleAfterABanThatIsProlonged() {
         final List<String> violations = new ArrayList<>();
         Histories.drawn(HistoryKind.MAP, OptionalInt.empty()).run(856159137365L, 1, outcome -> {

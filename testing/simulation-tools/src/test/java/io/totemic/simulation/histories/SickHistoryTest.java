@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs a few seeds of the liveness check; {@code ./totemic explore} runs many. */
 @Tag("virtual")
+@Tag("full")
+@Tag("virtual")
 class SickHistoryTest {
 
     @Test
@@ -53,14 +55,12 @@ class SickHistoryTest {
 
     /** A late member passed on the failed list of an excluded node, and a healthy member adopted it. */
     @Test
-    @Tag("full")
     void shouldNotSplitAMajorityThatHasAgreed() {
         assertThat(violationsOf(612506471852L, 1)).isEmpty();
     }
 
     /** An excluded node and a healthy one missed each other, and the healthy one was the higher end of that link. */
     @Test
-    @Tag("full")
     void shouldNotCountTheLinksOfAnExcludedNode() {
         assertThat(violationsOf(185724190782L, 1)).isEmpty();
     }
@@ -86,13 +86,11 @@ class SickHistoryTest {
 
     /** A healthy node was the first to notice the loss of another, and was excluded as the higher end of that path. */
     @Test
-    @Tag("full")
     void shouldNotBlameTheFirstNodeThatNoticesLoss() {
         assertThat(violationsOf(958712336293L, 1)).isEmpty();
     }
 
     @Test
-    @Tag("full")
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
     }

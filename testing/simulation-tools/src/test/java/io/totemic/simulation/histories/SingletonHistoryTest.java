@@ -22,8 +22,11 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
+@Tag("virtual")
 final class SingletonHistoryTest {
 
     private static final Duration A_WHILE = Duration.ofSeconds(15);

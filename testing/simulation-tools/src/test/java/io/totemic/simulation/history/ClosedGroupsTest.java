@@ -20,12 +20,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Several members of groups on a node: what they receive when they are slow, when messages are large, and when rings
  * change.
  */
+@Tag("full")
+@Tag("virtual")
 final class ClosedGroupsTest {
 
     private static final Path LARGE_MESSAGES = Path.of("src/main/mutants/large-messages.scenario");

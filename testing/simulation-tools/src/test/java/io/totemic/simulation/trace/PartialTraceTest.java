@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Traces of simulated runs without their beginnings, as a flight recorder leaves them: nobody is blamed for what is
  * missing, and a fault in the rest is still found.
  */
+@Tag("full")
+@Tag("virtual")
 final class PartialTraceTest {
 
     private static final int CUTS = 5;

@@ -20,10 +20,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Traces of one simulated run with crashes, as texts: as they were written, and edited. */
+@Tag("full")
+@Tag("virtual")
 final class TraceReaderTest {
 
     /** A run in which nodes crash, rings change often, and node 1 delivers the same messages as others. */
