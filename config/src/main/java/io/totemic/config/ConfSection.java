@@ -6,6 +6,7 @@ package io.totemic.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** One section of a file as read: its lines in order, not validated. */
 final class ConfSection {
@@ -79,5 +80,13 @@ final class ConfSection {
             }
         }
         return found;
+    }
+
+    /** The value that is written last under one of these names. */
+    Optional<String> last(final String... names) {
+        return entries.stream()
+                .filter(entry -> List.of(names).contains(entry.name()))
+                .map(Entry::value)
+                .reduce((before, after) -> after);
     }
 }

@@ -39,20 +39,19 @@ public final class CorosyncConfParser {
         final InterfaceSections interfaces =
                 new InterfaceSections(findings, totemValues, file.all("totem.interface"), nodeList.links());
         final SectionValues link = interfaces.first();
-        SectionValues.of(findings, "nodelist", file.all("nodelist"));
+        SectionValues.in(findings, file, "nodelist");
         final LoggingSection logging = new LoggingSection(findings, file);
-        final SectionValues system = SectionValues.of(findings, "system", file.all("system"));
-        final SectionValues totemic = SectionValues.of(findings, "totemic", file.all("totemic"));
+        final SectionValues system = SectionValues.in(findings, file, "system");
+        final SectionValues totemic = SectionValues.in(findings, file, "totemic");
 
-        final TotemSection totem =
-                new TotemSection(findings, totemValues, link, nodeList.link(), nodeList.count(), totemic);
+        final TotemSection totem = new TotemSection(totemValues, link, nodeList.link(), nodeList.count(), totemic);
         file.all("uidgid").forEach(users -> SectionValues.of(findings, "uidgid", List.of(users)));
         ResourcesSection.read(findings, file);
-        final TransportSection transport = new TransportSection(findings, totemic, link);
+        final TransportSection transport = new TransportSection(totemic, link);
         final QuorumSection quorum = new QuorumSection(
                 findings,
-                SectionValues.of(findings, "quorum", file.all("quorum")),
-                SectionValues.of(findings, "quorum.device", file.all("quorum.device")),
+                SectionValues.in(findings, file, "quorum"),
+                SectionValues.in(findings, file, "quorum.device"),
                 nodeList,
                 totemic.text("fencing").equals("external"));
 

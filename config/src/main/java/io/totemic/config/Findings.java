@@ -58,7 +58,7 @@ final class Findings {
                 .toList();
     }
 
-    private static int orderOf(final int line) {
+    static int orderOf(final int line) {
         return line == 0 ? Integer.MAX_VALUE : line;
     }
 }

@@ -14,7 +14,6 @@ final class InterfaceSections {
     private static final int SHORT_TIMEOUT_MS = 50;
     private static final String PATH = "totem.interface";
 
-    private final Findings findings;
     private final SectionValues totem;
     private final SortedMap<Integer, SectionValues> links = new TreeMap<>();
 
@@ -24,7 +23,6 @@ final class InterfaceSections {
             final SectionValues totem,
             final List<ConfSection> sections,
             final List<Integer> numbers) {
-        this.findings = findings;
         this.totem = totem;
         final List<ConfSection> unused = new ArrayList<>(sections);
         for (final int number : numbers) {
@@ -43,13 +41,7 @@ final class InterfaceSections {
 
     /** The number of the link that a section describes, as it is written but without leading zeros. */
     static String linkOf(final ConfSection section) {
-        String link = "0";
-        for (final ConfSection.Entry entry : section.entries()) {
-            if (entry.name().equals("linknumber") || entry.name().equals("ringnumber")) {
-                link = entry.value().replaceFirst("^[+]?0*(?=[0-9])", "");
-            }
-        }
-        return link;
+        return section.last("linknumber", "ringnumber").orElse("0").replaceFirst("^[+]?0*(?=[0-9])", "");
     }
 
     /** Values of the lowest link. */
@@ -61,31 +53,27 @@ final class InterfaceSections {
     void check() {
         for (final SectionValues link : links.values()) {
             if (link.isSet("ringnumber")) {
-                notice(link, "ringnumber", "is the old name of linknumber");
+                link.notice("ringnumber", "is the old name of linknumber");
             }
         }
         if (links.size() == 1) {
             for (final SectionValues section : List.of(totem, first())) {
                 section.writtenKeys().stream()
                         .filter(key -> key.matches("link_mode|(rrp|knet)_.*"))
-                        .forEach(key -> notice(section, key, "has no effect: there is only one link"));
+                        .forEach(key -> section.notice(key, "has no effect: there is only one link"));
             }
             return;
         }
         if (!List.of("passive", "active").contains(totem.text(modeKey()))) {
-            notice(totem, modeKey(), "is " + Place.shown(totem.text(modeKey())) + ", which is treated as passive");
+            totem.notice(modeKey(), "is " + Place.shown(totem.text(modeKey())) + ", which is treated as passive");
         }
         links.values().stream()
                 .filter(link -> link.isSet("knet_ping_timeout") && link.number("knet_ping_timeout") < SHORT_TIMEOUT_MS)
                 .forEach(link ->
-                        notice(link, "knet_ping_timeout", "is in ms, and so short that a good link may stay down"));
+                        link.notice("knet_ping_timeout", "is in ms, and so short that a good link may stay down"));
         if (totem.isSet("link_mode") && totem.isSet("rrp_mode")) {
-            notice(totem, "rrp_mode", "has no effect: link_mode is set");
+            totem.notice("rrp_mode", "has no effect: link_mode is set");
         }
-    }
-
-    private void notice(final SectionValues section, final String key, final String text) {
-        findings.notice(section.line(key), section.path(key), text);
     }
 
     private String modeKey() {

@@ -233,11 +233,10 @@ final class KeyTable {
     private KeyTable() {}
 
     static List<ConfigSection> sections() {
-        final List<ConfigSection> sections = new ArrayList<>();
-        SECTIONS.lines()
+        return SECTIONS.lines()
                 .map(KeyTable::cells)
-                .forEach(cells -> sections.add(new ConfigSection(cells.get(0), cells.get(1))));
-        return List.copyOf(sections);
+                .map(cells -> new ConfigSection(cells.get(0), cells.get(1)))
+                .toList();
     }
 
     static List<ConfigKey> keys() {

@@ -37,11 +37,11 @@ final class LoggingSection {
         final Map<String, List<ConfSection>> bySubsystem = new LinkedHashMap<>();
         for (final ConfSection section : file.all(SUBSYSTEM)) {
             bySubsystem
-                    .computeIfAbsent(last(section, SUBSYS), tag -> new ArrayList<>())
+                    .computeIfAbsent(section.last(SUBSYS).orElse(""), tag -> new ArrayList<>())
                     .add(section);
         }
         for (final ConfSection section : file.all(DAEMON)) {
-            final String subsys = last(section, SUBSYS);
+            final String subsys = section.last(SUBSYS).orElse("");
             if (isOurs(section)) {
                 (subsys.isEmpty() ? ofNode : bySubsystem.computeIfAbsent(subsys, tag -> new ArrayList<>()))
                         .add(section);
@@ -54,20 +54,13 @@ final class LoggingSection {
     }
 
     private boolean isOurs(final ConfSection section) {
-        final String name = last(section, NAME);
+        final String name = section.last(NAME).orElse("");
         if (name.isEmpty()) {
             nameless.add(section);
         } else if (!name.equals(OURS)) {
             findings.notice(section.line(), DAEMON, "the section has no effect: it is for " + name);
         }
         return name.equals(OURS);
-    }
-
-    private static String last(final ConfSection section, final String key) {
-        return section.entries().stream()
-                .filter(entry -> entry.name().equals(key))
-                .map(ConfSection.Entry::value)
-                .reduce("", (before, after) -> after);
     }
 
     /** Merges the lines of several sections in the order of the file, so that the last one takes effect. */
@@ -92,14 +85,13 @@ final class LoggingSection {
                     "is not set, must be the name of a " + (isDaemon ? "daemon" : "subsystem"));
         }
         if (logging.isSet("to_file")) {
-            findings.notice(logging.line("to_file"), "logging.to_file", "is the old name of to_logfile");
+            logging.notice("to_file", "is the old name of to_logfile");
         }
         if (logging.isSet("syslog_level")) {
-            findings.notice(logging.line("syslog_level"), "logging.syslog_level", "is the old name of syslog_priority");
+            logging.notice("syslog_level", "is the old name of syslog_priority");
         }
         if (isToLogfile(logging) && logging.text("logfile").isEmpty()) {
-            findings.notice(
-                    logging.line("to_logfile"), "logging.to_logfile", "has no effect: logging.logfile is not set");
+            logging.notice("to_logfile", "has no effect: logging.logfile is not set");
         }
     }
 

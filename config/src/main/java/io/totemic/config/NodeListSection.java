@@ -83,10 +83,7 @@ final class NodeListSection {
                     "has " + nodes.size() + " nodes, must have at most " + NODES_MAX);
         }
         if (totem.isSet("clear_node_high_bit") && nodes.stream().allMatch(node -> node.isSet("nodeid"))) {
-            findings.notice(
-                    totem.line("clear_node_high_bit"),
-                    totem.path("clear_node_high_bit"),
-                    "has no effect: no id is derived from an address");
+            totem.notice("clear_node_high_bit", "has no effect: no id is derived from an address");
         }
         final Map<Long, Integer> lineOfId = new TreeMap<>();
         final Map<String, Integer> lineOfAddress = new TreeMap<>();
@@ -145,9 +142,8 @@ final class NodeListSection {
         for (final SectionValues node : numeric) {
             final SectionValues first = numeric.get(0);
             if (!familyOf(node.text(key)).equals(familyOf(first.text(key)))) {
-                findings.notice(
-                        node.line(key),
-                        node.path(key),
+                node.notice(
+                        key,
                         "is an " + familyOf(node.text(key)) + " address, but line " + first.line(key) + " has an "
                                 + familyOf(first.text(key)) + " address: link " + number + " cannot join these nodes");
             }
@@ -210,13 +206,9 @@ final class NodeListSection {
             for (int each = 0; each < LINKS; each++) {
                 final String key = addressKey(each);
                 if (node.isSet(key) && !links.contains(each)) {
-                    findings.notice(
-                            node.line(key),
-                            node.path(key),
-                            "has no effect: not all nodes have an address on link " + each);
+                    node.notice(key, "has no effect: not all nodes have an address on link " + each);
                 } else if (node.isSet(key) && isMulticast && each != link) {
-                    findings.notice(
-                            node.line(key), node.path(key), "has no effect: multicast data uses only link " + link);
+                    node.notice(key, "has no effect: multicast data uses only link " + link);
                 }
             }
         }
@@ -230,10 +222,9 @@ final class NodeListSection {
             while (count > 1 && addressOf(node, count - 1).isEmpty()) {
                 count--;
             }
-            final List<String> addresses = new ArrayList<>();
-            for (int each = 0; each < count; each++) {
-                addresses.add(addressOf(node, each));
-            }
+            final List<String> addresses = IntStream.range(0, count)
+                    .mapToObj(each -> addressOf(node, each))
+                    .toList();
             built.add(new NodeConfig(
                     NodeId.of(idOf(node)), node.text("name"), addresses, link, node.integer("quorum_votes")));
         }

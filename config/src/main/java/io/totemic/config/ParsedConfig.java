@@ -40,8 +40,7 @@ public record ParsedConfig(List<ConfigProblem> problems, List<ConfigNotice> noti
 
     /** Messages that concern the whole file come last. */
     private static void add(final TreeMap<Integer, List<String>> byLine, final int line, final String message) {
-        byLine.computeIfAbsent(line == 0 ? Integer.MAX_VALUE : line, key -> new ArrayList<>())
-                .add(message);
+        byLine.computeIfAbsent(Findings.orderOf(line), key -> new ArrayList<>()).add(message);
     }
 
     /**

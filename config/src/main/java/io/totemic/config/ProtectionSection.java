@@ -44,7 +44,7 @@ final class ProtectionSection {
         checkCipher();
         checkHash();
         if (totem.isSet("secauth") && totem.isOn("secauth") != isOn()) {
-            notice(
+            totem.notice(
                     "secauth",
                     "is " + totem.text("secauth") + ", but crypto_cipher and crypto_hash override it: "
                             + (isOn() ? "frames are encrypted" : "frames are not encrypted"));
@@ -69,13 +69,16 @@ final class ProtectionSection {
     private void checkCipher() {
         final String cipher = totem.text("crypto_cipher");
         if (OF_FEWER_BITS.contains(cipher)) {
-            notice("crypto_cipher", "is " + cipher + ", but frames are encrypted with AES-256-GCM, as with aes256");
+            totem.notice(
+                    "crypto_cipher", "is " + cipher + ", but frames are encrypted with AES-256-GCM, as with aes256");
         } else if (cipher.equals(NONE)) {
             if (isOn()) {
-                notice("crypto_cipher", "is none, but frames that are authenticated are encrypted too, as with aes256");
+                totem.notice(
+                        "crypto_cipher",
+                        "is none, but frames that are authenticated are encrypted too, as with aes256");
             }
         } else if (CipherSuite.of(cipher).isEmpty()) {
-            problem(
+            totem.problem(
                     "crypto_cipher",
                     "is " + Place.shown(cipher)
                             + ", must be aes256 (AES-256-GCM) or chacha20 (ChaCha20-Poly1305), which are "
@@ -86,18 +89,18 @@ final class ProtectionSection {
     private void checkHash() {
         final String hash = totem.text("crypto_hash");
         if (!HASHES.contains(hash)) {
-            problem("crypto_hash", "is " + Place.shown(hash) + ", must be one of " + String.join(", ", HASHES));
+            totem.problem("crypto_hash", "is " + Place.shown(hash) + ", must be one of " + String.join(", ", HASHES));
         } else if (totem.isSet("crypto_hash") && isOn()) {
-            notice("crypto_hash", "has no effect: frames are authenticated by the tag of their cipher");
+            totem.notice("crypto_hash", "has no effect: frames are authenticated by the tag of their cipher");
         }
     }
 
     private void checkModel() {
         final String model = totem.text("crypto_model");
         if (MODELS_OF_COROSYNC.contains(model)) {
-            notice("crypto_model", "is " + model + ", which is treated as jdk");
+            totem.notice("crypto_model", "is " + model + ", which is treated as jdk");
         } else if (!model.equals("jdk") && !model.equals("bouncycastle")) {
-            problem("crypto_model", "is " + Place.shown(model) + ", must be jdk or bouncycastle");
+            totem.problem("crypto_model", "is " + Place.shown(model) + ", must be jdk or bouncycastle");
         }
     }
 
@@ -108,18 +111,18 @@ final class ProtectionSection {
             withoutEffect("keyfile", "frames are not encrypted");
             withoutEffect("key", "frames are not encrypted");
         } else if (hasFile && totem.text("keyfile").isEmpty()) {
-            problem("keyfile", "is empty, must be the path of a file created by totemic keygen");
+            totem.problem("keyfile", "is empty, must be the path of a file created by totemic keygen");
         } else if (hasFile) {
             withoutEffect("key", "totem.keyfile takes precedence");
         } else if (hasText) {
             final int lengthBytes = totem.text("key").getBytes(StandardCharsets.UTF_8).length;
             if (lengthBytes < ClusterKey.SECRET_MIN_BYTES || lengthBytes > ClusterKey.SECRET_MAX_BYTES) {
-                problem(
+                totem.problem(
                         "key",
                         "has " + lengthBytes + " bytes, must have " + ClusterKey.SECRET_MIN_BYTES + ".."
                                 + ClusterKey.SECRET_MAX_BYTES);
             } else if (!findings.file().equals(APPLICATION)) {
-                notice("key", "is in this file: only its owner should be able to read it");
+                totem.notice("key", "is in this file: only its owner should be able to read it");
             }
         }
     }
@@ -142,15 +145,7 @@ final class ProtectionSection {
 
     private void withoutEffect(final String key, final String why) {
         if (totem.isSet(key)) {
-            notice(key, "has no effect: " + why);
+            totem.notice(key, "has no effect: " + why);
         }
-    }
-
-    private void problem(final String key, final String rule) {
-        findings.problem(totem.line(key), totem.path(key), rule);
-    }
-
-    private void notice(final String key, final String text) {
-        findings.notice(totem.line(key), totem.path(key), text);
     }
 }

@@ -46,10 +46,7 @@ final class QuorumSection {
             return;
         }
         if (!quorum.text("provider").equals(VOTEQUORUM)) {
-            findings.notice(
-                    quorum.line("provider"),
-                    "quorum.provider",
-                    "is " + quorum.text("provider") + ", which is treated as " + VOTEQUORUM);
+            quorum.notice("provider", "is " + quorum.text("provider") + ", which is treated as " + VOTEQUORUM);
         }
         if (quorum.isBad("two_node", "expected_votes") || nodeList.hasBadVotes() || nodeList.count() == 0) {
             return;
@@ -67,8 +64,7 @@ final class QuorumSection {
         for (final SectionValues section : List.of(quorum, device)) {
             for (final String option : section.writtenKeys()) {
                 if (!option.equals("provider")) {
-                    findings.notice(
-                            section.line(option), section.path(option), "has no effect: there is no quorum.provider");
+                    section.notice(option, "has no effect: there is no quorum.provider");
                 }
             }
         }
@@ -93,23 +89,19 @@ final class QuorumSection {
         } else {
             why = "expected votes are " + expectedVotes() + ", not 2";
         }
-        findings.notice(quorum.line("two_node"), "quorum.two_node", "is disabled because " + why);
+        quorum.notice("two_node", "is disabled because " + why);
     }
 
     private void checkTieBreaker() {
         if (!isOn("auto_tie_breaker")) {
             if (quorum.isSet("auto_tie_breaker_node")) {
-                findings.notice(
-                        quorum.line("auto_tie_breaker_node"),
-                        "quorum.auto_tie_breaker_node",
-                        "has no effect without auto_tie_breaker");
+                quorum.notice("auto_tie_breaker_node", "has no effect without auto_tie_breaker");
             }
             return;
         }
         if (writtenTieBreaker() == null) {
-            findings.problem(
-                    quorum.line("auto_tie_breaker_node"),
-                    "quorum.auto_tie_breaker_node",
+            quorum.problem(
+                    "auto_tie_breaker_node",
                     "is " + Place.shown(quorum.text("auto_tie_breaker_node"))
                             + ", must be lowest, highest, or ids of nodes");
         } else if (isTieBreakerOfOddVotes() && isOn("last_man_standing")) {
@@ -117,9 +109,8 @@ final class QuorumSection {
                     "auto_tie_breaker",
                     "with last_man_standing and an odd number of votes, must be used with wait_for_all");
         } else if (isTieBreakerOfOddVotes()) {
-            findings.notice(
-                    quorum.line("auto_tie_breaker"),
-                    "quorum.auto_tie_breaker",
+            quorum.notice(
+                    "auto_tie_breaker",
                     "is disabled because the nodelist has an odd number of votes and wait_for_all is off");
         }
     }
@@ -152,9 +143,8 @@ final class QuorumSection {
                     "quorum.device.votes",
                     "is not set, must be set unless every node has exactly 1 vote");
         } else if (isExpectedWritten() && device.number("votes") > 0 && expectedVotes() - device.number("votes") < 2) {
-            findings.problem(
-                    device.line("votes"),
-                    "quorum.device.votes",
+            device.problem(
+                    "votes",
                     "is " + device.number("votes") + " of " + expectedVotes()
                             + " expected votes, must leave at least 2 to the nodes");
         }
@@ -165,9 +155,8 @@ final class QuorumSection {
             return;
         }
         if (expectedVotes() < nodeList.votes()) {
-            findings.notice(
-                    quorum.line("expected_votes"),
-                    "quorum.expected_votes",
+            quorum.notice(
+                    "expected_votes",
                     "is less than the " + nodeList.votes()
                             + " votes of the nodelist, which can let two parts be quorate at the same time");
         }
@@ -176,9 +165,8 @@ final class QuorumSection {
                     && (!mode.equals("two_node") || isTwoNode())
                     && (!mode.equals("auto_tie_breaker") || tieBreaker().isOn());
             if (isInForce) {
-                findings.notice(
-                        quorum.line(mode),
-                        "quorum." + mode,
+                quorum.notice(
+                        mode,
                         "can let two parts be quorate at the same time after some failures, and no fencing is"
                                 + " configured: fence lost nodes by other means, then set"
                                 + " fencing: external in section totemic");
@@ -187,7 +175,7 @@ final class QuorumSection {
     }
 
     private void problem(final String key, final String rule) {
-        findings.problem(quorum.line(key), "quorum." + key, "is " + quorum.number(key) + ", " + rule);
+        quorum.problem(key, "is " + quorum.number(key) + ", " + rule);
     }
 
     private boolean isOn(final String key) {

@@ -28,64 +28,48 @@ final class ResourcesSection {
     private ResourcesSection() {}
 
     static ResourcesConfig read(final Findings findings, final ConfSection file) {
-        final SectionValues values = valuesOf(findings, file, "resources");
-        valuesOf(findings, file, "resources.system");
+        final SectionValues values = SectionValues.in(findings, file, "resources");
+        SectionValues.in(findings, file, "resources.system");
         final Optional<String> device = Optional.of(values.text(DEVICE))
                 .filter(path -> !Set.of("", "off").contains(path));
         final List<Limit> limits = new ArrayList<>();
         for (final Gauge gauge : Gauge.values()) {
-            limitOf(findings, gauge, valuesOf(findings, file, gauge.path()), device.isPresent())
+            limitOf(gauge, SectionValues.in(findings, file, gauge.path()), device.isPresent())
                     .ifPresent(limits::add);
         }
-        return new ResourcesConfig(device, (int) within(findings, values, "watchdog_timeout", 2, 120), limits);
+        return new ResourcesConfig(device, (int) within(values, "watchdog_timeout", 2, 120), limits);
     }
 
-    private static SectionValues valuesOf(final Findings findings, final ConfSection file, final String path) {
-        return SectionValues.of(findings, path, file.all(path));
-    }
-
-    private static Optional<Limit> limitOf(
-            final Findings findings, final Gauge gauge, final SectionValues values, final boolean hasDevice) {
+    private static Optional<Limit> limitOf(final Gauge gauge, final SectionValues values, final boolean hasDevice) {
         if (values.writtenKeys().isEmpty()) {
             return Optional.empty();
         }
         final Matcher max = LIMIT.matcher(values.text(MAX));
         if (!max.matches()) {
-            findings.notice(values.line(MAX), values.path(MAX), "must be a number; without one nothing is measured");
+            values.notice(MAX, "must be a number; without one nothing is measured");
             return Optional.empty();
         }
         final String word = values.text(RECOVERY);
         final Recovery recovery = Recovery.of(word);
         if (recovery == Recovery.NONE && !word.equals("none")) {
-            findings.notice(
-                    values.line(RECOVERY),
-                    values.path(RECOVERY),
+            values.notice(
+                    RECOVERY,
                     "is " + Place.shown(word) + ", so a failure is only logged; use watchdog, reboot or shutdown");
         } else if (recovery == Recovery.WATCHDOG && !hasDevice) {
-            findings.notice(
-                    values.line(RECOVERY),
-                    values.path(RECOVERY),
-                    "needs resources.watchdog_device; without a device a failure is only logged");
+            values.notice(RECOVERY, "needs resources.watchdog_device; without a device a failure is only logged");
         }
         return Optional.of(new Limit(
-                gauge,
-                Double.parseDouble(max.group(1)),
-                within(findings, values, "poll_period", 500, 120_000),
-                recovery));
+                gauge, Double.parseDouble(max.group(1)), within(values, "poll_period", 500, 120_000), recovery));
     }
 
     /** The value of a key, or its default if the value is out of bounds. */
-    private static long within(
-            final Findings findings, final SectionValues values, final String key, final long min, final long max) {
+    private static long within(final SectionValues values, final String key, final long min, final long max) {
         final BigInteger written = new BigInteger(values.text(key));
         if (written.compareTo(BigInteger.valueOf(min)) >= 0 && written.compareTo(BigInteger.valueOf(max)) <= 0) {
             return written.longValue();
         }
         final long usual = values.defaultOf(key);
-        findings.notice(
-                values.line(key),
-                values.path(key),
-                "is " + written + ", but must be " + min + ".." + max + "; " + usual + " is used instead");
+        values.notice(key, "is " + written + ", but must be " + min + ".." + max + "; " + usual + " is used instead");
         return usual;
     }
 }

@@ -25,17 +25,19 @@ final class SectionValues {
             "totem.transport: iba", "; on InfiniBand, use udpu with the addresses of the IPoIB interfaces",
             "quorum.provider: quorum_cman", "; corosync_votequorum replaces CMAN");
 
+    private final Findings findings;
     private final String section;
     private final Map<String, ConfSection.Entry> values = new LinkedHashMap<>();
     private final Set<String> bad = new TreeSet<>();
 
-    private SectionValues(final String section) {
+    private SectionValues(final Findings findings, final String section) {
+        this.findings = findings;
         this.section = section;
     }
 
     /** A section without any keys. */
     static SectionValues empty(final String section) {
-        return new SectionValues(section);
+        return new SectionValues(new Findings("defaults"), section);
     }
 
     /**
@@ -43,14 +45,19 @@ final class SectionValues {
      * effect.
      */
     static SectionValues of(final Findings findings, final String path, final List<ConfSection> sections) {
-        final SectionValues values = new SectionValues(path);
+        final SectionValues values = new SectionValues(findings, path);
         for (final ConfSection section : sections) {
-            section.entries().forEach(entry -> values.take(findings, entry));
+            section.entries().forEach(values::take);
         }
         return values;
     }
 
-    private void take(final Findings findings, final ConfSection.Entry entry) {
+    /** The merged values of all sections of the file that have this path. */
+    static SectionValues in(final Findings findings, final ConfSection file, final String path) {
+        return of(findings, path, file.all(path));
+    }
+
+    private void take(final ConfSection.Entry entry) {
         final String path = section + "." + entry.name();
         final ConfigKey key = ConfigKeys.find(section, entry.name()).orElse(null);
         if (key == null) {
@@ -67,6 +74,16 @@ final class SectionValues {
         } else {
             values.put(entry.name(), entry);
         }
+    }
+
+    /** Reports a problem in the line of the key. */
+    void problem(final String name, final String rule) {
+        findings.problem(line(name), path(name), rule);
+    }
+
+    /** Reports a notice in the line of the key. */
+    void notice(final String name, final String text) {
+        findings.notice(line(name), path(name), text);
     }
 
     String path(final String name) {

@@ -149,9 +149,7 @@ public record TotemConfig(
         if (nodeCount < 1 || nodeCount > 1_000_000) {
             throw new IllegalArgumentException("nodeCount is " + nodeCount + ", must be 1..1000000");
         }
-        final Findings findings = new Findings("defaults");
         return new TotemSection(
-                        findings,
                         SectionValues.empty("totem"),
                         SectionValues.empty("totem.interface"),
                         0,

@@ -23,7 +23,6 @@ final class TotemSection {
     private static final long MAXIMUM_TOKEN_MS = 1_000_000_000;
     private static final int SORT_QUEUE_SLOTS = 16_384;
 
-    private final Findings findings;
     private final SectionValues totem;
     private final SectionValues link;
     private final int linkNumber;
@@ -32,13 +31,11 @@ final class TotemSection {
     private final boolean hasShortTimeouts;
 
     TotemSection(
-            final Findings findings,
             final SectionValues totem,
             final SectionValues link,
             final int linkNumber,
             final int nodeCount,
             final SectionValues totemic) {
-        this.findings = findings;
         this.totem = totem;
         this.link = link;
         this.linkNumber = linkNumber;
@@ -50,13 +47,10 @@ final class TotemSection {
     /** Reports missing and contradictory settings. */
     void check() {
         if (!totem.isSet("version") && !totem.isBad("version")) {
-            findings.problem(0, "totem.version", "is not set, must be 2");
+            totem.problem("version", "is not set, must be 2");
         }
         if (totem.isSet("transport")) {
-            findings.notice(
-                    totem.line("transport"),
-                    "totem.transport",
-                    "is " + totem.text("transport") + ", but frames are always sent over Aeron UDP");
+            totem.notice("transport", "is " + totem.text("transport") + ", but frames are always sent over Aeron UDP");
         }
         checkTimers();
         if (!totem.isBad("window_size", "max_messages")) {
@@ -72,12 +66,12 @@ final class TotemSection {
         final boolean isTokenSet = totem.isSet("token");
         if (tokenMs > MAXIMUM_TOKEN_MS) {
             final String key = totem.isSet("token_coefficient") ? "token_coefficient" : "token";
-            problem(
+            totem.problem(
                     key,
                     "is " + totem.text(key) + " ms, which makes the effective token timeout of " + nodeCount + " nodes "
                             + tokenMs + " ms, must be at most " + MAXIMUM_TOKEN_MS + " ms");
         } else if (tokenMs < MINIMUM_TIMER_MS) {
-            problem(
+            totem.problem(
                     "token",
                     "is " + totem.number("token") + " ms, effective " + tokenMs + " ms for " + nodeCount
                             + " nodes, must be at least " + MINIMUM_TIMER_MS + " ms");
@@ -86,7 +80,7 @@ final class TotemSection {
             if (retransmitMs < MINIMUM_TIMER_MS) {
                 final boolean blameRetransmits = totem.isSet("token_retransmits_before_loss_const") && !isTokenSet;
                 final String key = blameRetransmits ? "token_retransmits_before_loss_const" : "token";
-                problem(
+                totem.problem(
                         key,
                         "is " + totem.number(key) + ", which makes token_retransmit " + retransmitMs
                                 + " ms (effective token " + tokenMs + " ms / "
@@ -110,7 +104,7 @@ final class TotemSection {
             final String found = isHoldSet
                     ? "is " + holdMs() + " ms, must be "
                     : "is " + tokenRetransmitMs() + " ms, which makes hold " + holdMs() + " ms, must make it ";
-            problem(key, found + "less than the effective totem.token (" + tokenMs + " ms)");
+            totem.problem(key, found + "less than the effective totem.token (" + tokenMs + " ms)");
         }
     }
 
@@ -119,17 +113,17 @@ final class TotemSection {
         final int joinMs = totem.integer("join");
         if (consensusMs < joinMs) {
             if (totem.isSet("consensus")) {
-                problem("consensus", "is " + consensusMs + " ms, must be at least totem.join (" + joinMs + " ms)");
+                totem.problem(
+                        "consensus", "is " + consensusMs + " ms, must be at least totem.join (" + joinMs + " ms)");
             } else {
-                problem(
+                totem.problem(
                         "join",
                         "is " + joinMs + " ms, must be at most totem.consensus (" + consensusMs
                                 + " ms, 1.2 * effective totem.token)");
             }
         } else if (consensusMs < DerivedTimeouts.consensusMs((int) tokenMs)) {
-            findings.notice(
-                    totem.line("consensus"),
-                    "totem.consensus",
+            totem.notice(
+                    "consensus",
                     "is " + consensusMs + " ms, should be at least 1.2 * effective totem.token ("
                             + DerivedTimeouts.consensusMs((int) tokenMs) + " ms)");
         }
@@ -140,14 +134,11 @@ final class TotemSection {
             return;
         }
         if (totemic.integer("silence") < MINIMUM_SILENCE_MS) {
-            findings.problem(
-                    totemic.line("silence"),
-                    "totemic.silence",
+            totemic.problem(
+                    "silence",
                     "is " + totemic.integer("silence") + " ms, must be 0 or at least " + MINIMUM_SILENCE_MS + " ms");
         } else {
-            silenceObstacle()
-                    .ifPresent(why ->
-                            findings.notice(totemic.line("silence"), "totemic.silence", "has no effect: " + why));
+            silenceObstacle().ifPresent(why -> totemic.notice("silence", "has no effect: " + why));
         }
     }
 
@@ -167,9 +158,8 @@ final class TotemSection {
         }
         final long heartbeatMs = heartbeatMs();
         if (heartbeatMs >= tokenMs) {
-            findings.notice(
-                    totem.line("heartbeat_failures_allowed"),
-                    "totem.heartbeat_failures_allowed",
+            totem.notice(
+                    "heartbeat_failures_allowed",
                     "has no effect: the heartbeat timeout is " + heartbeatMs
                             + " ms, not less than the effective totem.token (" + tokenMs + " ms)");
         }
@@ -179,15 +169,11 @@ final class TotemSection {
         final long slots = totem.number("window_size") + totem.number("max_messages");
         if (slots >= SORT_QUEUE_SLOTS) {
             final String key = totem.isSet("window_size") ? "window_size" : "max_messages";
-            problem(
+            totem.problem(
                     key,
                     "is " + totem.number(key) + ", which makes window_size + max_messages " + slots
                             + ", must make it less than " + SORT_QUEUE_SLOTS);
         }
-    }
-
-    private void problem(final String key, final String rule) {
-        findings.problem(totem.line(key), totem.path(key), rule);
     }
 
     private long effectiveTokenMs() {

@@ -15,12 +15,10 @@ import java.util.stream.Stream;
  */
 final class TransportSection {
 
-    private final Findings findings;
     private final SectionValues totemic;
     private final SectionValues link;
 
-    TransportSection(final Findings findings, final SectionValues totemic, final SectionValues link) {
-        this.findings = findings;
+    TransportSection(final SectionValues totemic, final SectionValues link) {
         this.totemic = totemic;
         this.link = link;
     }
@@ -30,14 +28,10 @@ final class TransportSection {
         if (!isUsingMulticast()) {
             Stream.of("mcastaddr", "ttl")
                     .filter(link::isSet)
-                    .forEach(key -> findings.notice(
-                            link.line(key),
-                            link.path(key),
-                            "has no effect without totemic.data_destination: multicast"));
+                    .forEach(key -> link.notice(key, "has no effect without totemic.data_destination: multicast"));
         } else if (link.isSet("mcastaddr") && !isMulticast(link.text("mcastaddr"))) {
-            findings.problem(
-                    link.line("mcastaddr"),
-                    link.path("mcastaddr"),
+            link.problem(
+                    "mcastaddr",
                     "is " + Place.shown(link.text("mcastaddr"))
                             + ", must be an IPv4 multicast address, 224.0.0.0 to 239.255.255.255");
         }

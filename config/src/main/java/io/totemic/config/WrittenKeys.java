@@ -106,12 +106,7 @@ public final class WrittenKeys {
         if (naming == null) {
             return path + ".";
         }
-        String name = naming.get(1);
-        for (final ConfSection.Entry entry : section.entries()) {
-            if (entry.name().equals(naming.get(0))) {
-                name = entry.value();
-            }
-        }
+        final String name = section.last(naming.get(0)).orElse(naming.get(1));
         return path + "." + (name.isEmpty() ? "" : name + ".");
     }
 }
