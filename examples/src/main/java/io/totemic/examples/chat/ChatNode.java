@@ -6,10 +6,7 @@ package io.totemic.examples.chat;
 
 import io.totemic.Totemic;
 import io.totemic.examples.ExampleSystem;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -26,10 +23,6 @@ public final class ChatNode {
                         context -> Chat.create(Totemic.get(context.getSystem()), "room", name, System.out::println)),
                 "chat",
                 arguments[0]);
-        final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = input.readLine(); line != null; line = input.readLine()) {
-            system.tell(new Chat.Say(line));
-        }
-        system.terminate();
+        ExampleSystem.eachLine(system, line -> system.tell(new Chat.Say(line)));
     }
 }

@@ -6,10 +6,7 @@ package io.totemic.examples.counter;
 
 import io.totemic.Totemic;
 import io.totemic.examples.ExampleSystem;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,12 +30,10 @@ public final class CounterNode {
                 "counter",
                 arguments[0]);
         try {
-            final BufferedReader input =
-                    new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
-            for (String line = input.readLine(); line != null; line = input.readLine()) {
-                System.out.println(
-                        ask(system, line.strip()).toCompletableFuture().join());
-            }
+            ExampleSystem.eachLine(
+                    system,
+                    line -> System.out.println(
+                            ask(system, line.strip()).toCompletableFuture().join()));
         } finally {
             system.terminate();
         }

@@ -38,9 +38,7 @@ public final class ThermometerNode {
                 "supervised",
                 arguments[0]);
         System.out.println("node " + arguments[0] + " is up");
-        while (System.in.read() >= 0) {
-            // Input is ignored.
-        }
-        system.terminate();
+        // The node runs until its input ends.
+        ExampleSystem.eachLine(system, line -> {});
     }
 }
