@@ -14,36 +14,41 @@ import java.util.Arrays;
  * <p>Immutable; each hop creates a new token with {@link #edit()}.
  *
  * <p>Source: paper section 4.
+ *
+ * @param sender the node that forwarded the token
+ * @param seq highest message seq on the ring
+ * @param tokenSeq number of hops so far; identifies duplicates
+ * @param aru all-received-up-to: as far as known, all members have received every message up to this seq
+ * @param aruAddress id of the node that last lowered aru; 0 if there is none
+ * @param ringId the ring
+ * @param backlogMessages number of messages waiting to be sent at all members together
+ * @param fccMessages flow-control count: number of messages sent in the last rotation
+ * @param isRetransmitting whether a member still has messages of its old ring to send in RECOVERY
+ * @param retransmitRequests the requested seqs, at most 30; not copied
  */
-public final class OrfToken implements TotemMessage {
+public record OrfToken(
+        NodeId sender,
+        int seq,
+        int tokenSeq,
+        int aru,
+        int aruAddress,
+        RingId ringId,
+        int backlogMessages,
+        int fccMessages,
+        boolean isRetransmitting,
+        int[] retransmitRequests)
+        implements TotemMessage {
 
     /** Maximum number of retransmit requests in a token. */
     public static final int RETRANSMIT_ENTRIES_MAX = 30;
 
     private static final int[] NO_REQUESTS = {};
 
-    private final NodeId sender;
-    private final int seq;
-    private final int tokenSeq;
-    private final int aru;
-    private final int aruAddress;
-    private final RingId ringId;
-    private final int backlogMessages;
-    private final int fccMessages;
-    private final boolean isRetransmitting;
-    private final int[] retransmitRequests;
-
-    private OrfToken(final Draft draft) {
-        sender = draft.sender;
-        seq = draft.seq;
-        tokenSeq = draft.tokenSeq;
-        aru = draft.aru;
-        aruAddress = draft.aruAddress;
-        ringId = draft.ringId;
-        backlogMessages = draft.backlogMessages;
-        fccMessages = draft.fccMessages;
-        isRetransmitting = draft.isRetransmitting;
-        retransmitRequests = draft.retransmitRequests;
+    public OrfToken {
+        if (retransmitRequests.length > RETRANSMIT_ENTRIES_MAX) {
+            throw new IllegalArgumentException(
+                    retransmitRequests.length + " retransmit requests, must be at most " + RETRANSMIT_ENTRIES_MAX);
+        }
     }
 
     /** Creates a draft of a token for {@code ringId}, sent by {@code sender}. All other fields are 0. */
@@ -65,50 +70,6 @@ public final class OrfToken implements TotemMessage {
         return draft;
     }
 
-    /** The node that forwarded the token. */
-    public NodeId sender() {
-        return sender;
-    }
-
-    /** Highest message seq on the ring. */
-    public int seq() {
-        return seq;
-    }
-
-    /** Number of hops so far; identifies duplicates. */
-    public int tokenSeq() {
-        return tokenSeq;
-    }
-
-    /** All-received-up-to: as far as known, all members have received every message up to this seq. */
-    public int aru() {
-        return aru;
-    }
-
-    /** Id of the node that last lowered aru; 0 if there is none. */
-    public int aruAddress() {
-        return aruAddress;
-    }
-
-    public RingId ringId() {
-        return ringId;
-    }
-
-    /** Number of messages waiting to be sent at all members together. */
-    public int backlogMessages() {
-        return backlogMessages;
-    }
-
-    /** Flow-control count: number of messages sent in the last rotation. */
-    public int fccMessages() {
-        return fccMessages;
-    }
-
-    /** Whether a member still has messages of its old ring to send in RECOVERY. */
-    public boolean isRetransmitting() {
-        return isRetransmitting;
-    }
-
     /** Number of retransmit requests, 0..30. */
     public int retransmitRequestCount() {
         return retransmitRequests.length;
@@ -120,6 +81,7 @@ public final class OrfToken implements TotemMessage {
     }
 
     /** A copy of the retransmit requests. */
+    @Override
     public int[] retransmitRequests() {
         return retransmitRequests.length == 0 ? retransmitRequests : retransmitRequests.clone();
     }
@@ -193,23 +155,25 @@ public final class OrfToken implements TotemMessage {
             return this;
         }
 
-        /**
-         * Sets the requested seqs; the array is not copied.
-         *
-         * @throws IllegalArgumentException if there are more than 30
-         */
+        /** Sets the requested seqs; the array is not copied. */
         public Draft retransmitRequests(final int... seqs) {
-            if (seqs.length > RETRANSMIT_ENTRIES_MAX) {
-                throw new IllegalArgumentException(
-                        seqs.length + " retransmit requests, must be at most " + RETRANSMIT_ENTRIES_MAX);
-            }
             retransmitRequests = seqs;
             return this;
         }
 
         /** Creates the token. */
         public OrfToken build() {
-            return new OrfToken(this);
+            return new OrfToken(
+                    sender,
+                    seq,
+                    tokenSeq,
+                    aru,
+                    aruAddress,
+                    ringId,
+                    backlogMessages,
+                    fccMessages,
+                    isRetransmitting,
+                    retransmitRequests);
         }
     }
 }

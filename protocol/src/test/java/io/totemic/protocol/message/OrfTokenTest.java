@@ -19,7 +19,7 @@ class OrfTokenTest {
     void shouldRefuseMoreThan30RetransmitRequests() {
         final OrfToken.Draft draft = OrfToken.draft(NodeId.of(1), RING);
 
-        assertThatThrownBy(() -> draft.retransmitRequests(new int[31]))
+        assertThatThrownBy(() -> draft.retransmitRequests(new int[31]).build())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("31 retransmit requests, must be at most 30");
     }
