@@ -8,7 +8,6 @@ import io.totemic.UnreadableMessageException;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Stored;
 import java.util.AbstractCollection;
-import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,7 +30,7 @@ final class MapViews<K, V> {
     }
 
     Set<Map.Entry<K, V>> entries() {
-        return new SetOf<>(new View<Map.Entry<K, V>>(entry -> entry) {
+        return new SetView<Map.Entry<K, V>>(entry -> entry) {
             @Override
             public boolean contains(final Object other) {
                 return other instanceof Map.Entry<?, ?> entry
@@ -64,11 +63,11 @@ final class MapViews<K, V> {
                                 .matches(entry.stored().value(), entry.getValue()))
                         .isPresent();
             }
-        });
+        };
     }
 
     Set<K> keys() {
-        return new SetOf<>(new View<K>(StoredEntry::getKey) {
+        return new SetView<K>(StoredEntry::getKey) {
             @Override
             public boolean contains(final Object key) {
                 return map.containsKey(key);
@@ -84,7 +83,7 @@ final class MapViews<K, V> {
                 final Sought<K> sought = new Sought<>(codec.keys(), others);
                 return entry -> sought.matches(entry.bytes(), entry.getKey());
             }
-        });
+        };
     }
 
     Collection<V> values() {
@@ -202,56 +201,24 @@ final class MapViews<K, V> {
     }
 
     /** A view with the {@code equals} and {@code hashCode} of a set. */
-    private static final class SetOf<E> extends AbstractSet<E> {
-        private final Collection<E> view;
+    private abstract class SetView<E> extends View<E> implements Set<E> {
 
-        private SetOf(final Collection<E> view) {
-            this.view = view;
+        private SetView(final Function<StoredEntry<K, V>, E> element) {
+            super(element);
         }
 
         @Override
-        public int size() {
-            return view.size();
+        public boolean equals(final Object other) {
+            try {
+                return other == this || (other instanceof Set<?> set && set.size() == size() && containsAll(set));
+            } catch (final ClassCastException | NullPointerException neverStored) {
+                return false;
+            }
         }
 
         @Override
-        public Iterator<E> iterator() {
-            return view.iterator();
-        }
-
-        @Override
-        public Spliterator<E> spliterator() {
-            return view.spliterator();
-        }
-
-        @Override
-        public boolean contains(final Object element) {
-            return view.contains(element);
-        }
-
-        @Override
-        public boolean remove(final Object element) {
-            return view.remove(element);
-        }
-
-        @Override
-        public boolean removeIf(final Predicate<? super E> test) {
-            return view.removeIf(test);
-        }
-
-        @Override
-        public boolean removeAll(final Collection<?> others) {
-            return view.removeAll(others);
-        }
-
-        @Override
-        public boolean retainAll(final Collection<?> others) {
-            return view.retainAll(others);
-        }
-
-        @Override
-        public void clear() {
-            view.clear();
+        public int hashCode() {
+            return stream().mapToInt(Objects::hashCode).sum();
         }
     }
 }

@@ -120,19 +120,16 @@ public final class Backups {
         final Map<String, NodeSet> files = new TreeMap<>(inventory.files());
         durable.forEach(group -> files.remove(RecordFiles.nameOf(group)));
         files.forEach((file, nodes) -> lacking.add(RecordFiles.titleOf(file).orElse("a state")
-                + " is not open on this node as a durable state, but its file " + file + " is on " + named(nodes)));
+                + " is not open on this node as a durable state, but its file " + file + " is on "
+                + Reasons.named(nodes)));
         final Map<String, NodeSet> untold = new TreeMap<>(inventory.untold());
         open.forEach(replica -> untold.remove(replica.status().group()));
-        untold.forEach((group, nodes) -> lacking.add(group + " is not open on this node, but on " + named(nodes)
+        untold.forEach((group, nodes) -> lacking.add(group + " is not open on this node, but on " + Reasons.named(nodes)
                 + ", whose build does not tell whether it is durable"));
         if (!inventory.silent().isEmpty()) {
-            lacking.add(named(inventory.silent()) + " did not tell which states are stored there");
+            lacking.add(Reasons.named(inventory.silent()) + " did not tell which states are stored there");
         }
         return lacking;
-    }
-
-    private static String named(final NodeSet nodes) {
-        return (nodes.size() == 1 ? "node " : "nodes ") + nodes;
     }
 
     /** Called by the replica with the answer to its read. */

@@ -86,8 +86,8 @@ final class Eraser<S, C, R> {
         }
         return nodes.isEmpty()
                 ? ServiceEnd.DESTROYED
-                : partly(", but may remain on " + (nodes.size() == 1 ? "node " : "nodes ") + nodes
-                        + ". Open it on all nodes, and destroy it again");
+                : partly(
+                        ", but may remain on " + Reasons.named(nodes) + ". Open it on all nodes, and destroy it again");
     }
 
     private static ServiceEnd partly(final String doubt) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Explains to people why a replica does not serve. */
-final class Reasons {
+record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<Path> stray, Optional<Path> file) {
 
     static final String NO_PROVIDER =
             "the cluster has no quorum provider, so each part of a partition would continue by itself: set provider:"
@@ -26,25 +26,6 @@ final class Reasons {
     static final String NOT_STORED_HERE = "the state is durable, but this replica is not set to store it";
     static final String DISKS_BEHIND = "too many commands are already waiting for the disks of a majority";
     static final String ASIDE = "this replica did not respond in time, so the others continue without it for now";
-
-    private final String group;
-    private final NodeSet configured;
-    private final int waitingBytesMax;
-    private final Optional<Path> stray;
-    private final Optional<Path> file;
-
-    Reasons(
-            final String group,
-            final NodeSet configured,
-            final int waitingBytesMax,
-            final Optional<Path> stray,
-            final Optional<Path> file) {
-        this.stray = stray;
-        this.file = file;
-        this.group = group;
-        this.configured = configured;
-        this.waitingBytesMax = waitingBytesMax;
-    }
 
     /** Why a client should try again; empty for other refusals. */
     String of(final ReplicaEffect.Refusal refusal, final Replica core) {
@@ -205,7 +186,11 @@ final class Reasons {
                 + " a more recent state" + begin;
     }
 
-    private static String has(final NodeSet nodes) {
-        return (nodes.size() == 1 ? "node " + nodes + " has" : "nodes " + nodes + " have");
+    static String has(final NodeSet nodes) {
+        return named(nodes) + (nodes.size() == 1 ? " has" : " have");
+    }
+
+    static String named(final NodeSet nodes) {
+        return (nodes.size() == 1 ? "node " : "nodes ") + nodes;
     }
 }

@@ -22,20 +22,16 @@ final class RestoreReasons {
                     + " To continue with the latest of these backups instead, run totemic data recover";
         }
         return "it was restored, and begins when all nodes have opened it: " + of(restores) + ", and "
-                + (away.isEmpty() ? "another node has" : has(away))
+                + (away.isEmpty() ? "another node has" : Reasons.has(away))
                 + " no replica here. To begin without waiting, run totemic data recover";
     }
 
     static String of(final Restores restores) {
         return restores.nodesByTime().entrySet().stream()
-                .map(each -> has(each.getValue())
+                .map(each -> Reasons.has(each.getValue())
                         + (each.getKey() == 0
                                 ? " an adopted state that names no backup"
                                 : " the backup of " + Instant.ofEpochMilli(each.getKey())))
                 .collect(Collectors.joining(", "));
-    }
-
-    private static String has(final NodeSet nodes) {
-        return nodes.size() == 1 ? "node " + nodes + " has" : "nodes " + nodes + " have";
     }
 }
