@@ -16,8 +16,6 @@ import io.totemic.node.Libraries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -250,9 +248,7 @@ public final class NodeBuilder {
         }
         if (!isForTests) {
             warnOfReplaced(further.withFallback(application).withFallback(ConfigFactory.parseMap(values)));
-        }
-        // A test may run unencrypted on top of the application's own configuration, with its key.
-        if (!isForTests) {
+            // A test may run unencrypted on top of the application's own configuration, with its key.
             refuseUnusedKey(config);
         }
         if (!isForTests && springsApplication == null) {
@@ -320,7 +316,7 @@ public final class NodeBuilder {
     private int ownId() {
 
         final List<Integer> own = peers.keySet().stream()
-                .filter(id -> self == null ? isOfThisHost(peers.get(id)) : self.equals(peers.get(id)))
+                .filter(id -> self == null ? HostName.isLocal(peers.get(id)) : self.equals(peers.get(id)))
                 .toList();
         final HostName host = HostName.ofThisHost();
         final List<Integer> named = host.among(peers.keySet(), id -> peers.get(id));
@@ -335,18 +331,5 @@ public final class NodeBuilder {
                             + ": call self(...) with one of them, or set totemic.self in Spring");
         }
         return own.get(0);
-    }
-
-    private static boolean isOfThisHost(final String host) {
-        try {
-            for (final InetAddress address : InetAddress.getAllByName(host)) {
-                if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (final IOException unknownYet) {
-            return false;
-        }
     }
 }

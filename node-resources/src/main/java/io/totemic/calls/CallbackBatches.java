@@ -5,6 +5,7 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,11 +65,8 @@ public final class CallbackBatches implements Executor {
     }
 
     private static ScheduledThreadPoolExecutor timer() {
-        final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-            final Thread thread = new Thread(task, "totemic-callback-timer");
-            thread.setDaemon(true);
-            return thread;
-        });
+        final ScheduledThreadPoolExecutor timer =
+                new ScheduledThreadPoolExecutor(1, new DaemonThreads("totemic-callback-timer"));
         timer.setKeepAliveTime(1, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         return timer;

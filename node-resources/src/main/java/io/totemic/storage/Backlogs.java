@@ -46,7 +46,8 @@ public final class Backlogs {
         return new Backlog();
     }
 
-    long totalBytes() {
+    /** The bytes of commands that wait for a disk or for a snapshot. */
+    public long totalBytes() {
         return totalBytes.get();
     }
 }

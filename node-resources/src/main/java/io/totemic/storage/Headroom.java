@@ -24,14 +24,4 @@ public final class Headroom {
         copies = new StateCopies(heapBytes / 3);
         work = new HeavyWork(heapBytes / 16);
     }
-
-    /** The bytes of commands that wait for a disk or for a snapshot. */
-    public long backlogBytes() {
-        return backlogs.totalBytes();
-    }
-
-    /** The bytes of states that are being received, and of earlier states that are still being written or sent. */
-    public long copyBytes() {
-        return copies.totalBytes();
-    }
 }

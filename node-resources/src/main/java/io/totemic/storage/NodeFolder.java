@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 public record NodeFolder(Path directory, NodeId node) {
     private static final Pattern OF_A_NODE =
             Pattern.compile("(?:ringid|roster|cluster|lives|replicas)_([1-9][0-9]{0,9})");
-    private static final long NODE_ID_MAX = 0xFFFF_FFFFL;
 
     /** One for each node id that has files in this directory, in ascending order. */
     public static List<NodeFolder> allIn(final Path directory) throws IOException {
@@ -27,7 +26,7 @@ public record NodeFolder(Path directory, NodeId node) {
                 .map(file -> OF_A_NODE.matcher(file.getFileName().toString()))
                 .filter(Matcher::matches)
                 .map(name -> Long.parseLong(name.group(1)))
-                .filter(id -> id <= NODE_ID_MAX)
+                .filter(id -> id <= NodeId.MAX)
                 .distinct()
                 .sorted()
                 .map(id -> new NodeFolder(directory, NodeId.of(id)))

@@ -115,14 +115,9 @@ public final class RecordFile {
     }
 
     /**
-     * Adds a record. Call {@link #replace} first, and again after an exception: if a sync has failed,
-     * here or in an earlier process, the kernel may show bytes that it will never write.
+     * Adds one record that consists of these parts. Call {@link #replace} first, and again after an exception: if a
+     * sync has failed, here or in an earlier process, the kernel may show bytes that it will never write.
      */
-    public void append(final byte[] content) throws IOException {
-        append(List.of(content));
-    }
-
-    /** Adds one record that consists of these parts. */
     public void append(final List<byte[]> parts) throws IOException {
         final int length =
                 Math.toIntExact(parts.stream().mapToLong(part -> part.length).sum());

@@ -56,7 +56,8 @@ public final class StateCopies {
         return new Copy(giveUp);
     }
 
-    synchronized long totalBytes() {
+    /** The bytes of states that are being received, and of earlier states that are still being written or sent. */
+    public synchronized long totalBytes() {
         return neededBytes + dispensableBytes;
     }
 

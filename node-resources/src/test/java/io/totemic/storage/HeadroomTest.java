@@ -41,7 +41,7 @@ final class HeadroomTest {
 
         assertThat(lengths[0]).isBetween(16 * MEBIBYTE, 17 * MEBIBYTE);
         assertThat(lengths[3]).isGreaterThan(MEBIBYTE / 2);
-        assertThat(headroom.backlogBytes()).isLessThan(24 * MEBIBYTE);
+        assertThat(headroom.backlogs.totalBytes()).isLessThan(24 * MEBIBYTE);
     }
 
     @Test
@@ -82,14 +82,14 @@ final class HeadroomTest {
     void shouldCountOnlyWhatAFrozenStateNoLongerShares() {
         try (FrozenState state = frozen(70 * MEBIBYTE)) {
             state.onChanged(70 * MEBIBYTE, 0);
-            assertThat(headroom.copyBytes()).isZero();
+            assertThat(headroom.copies.totalBytes()).isZero();
             state.onChanged(70 * MEBIBYTE, 5 * MEBIBYTE);
-            assertThat(headroom.copyBytes()).isEqualTo(5 * MEBIBYTE);
+            assertThat(headroom.copies.totalBytes()).isEqualTo(5 * MEBIBYTE);
             state.onChanged(10 * MEBIBYTE, 5 * MEBIBYTE);
-            assertThat(headroom.copyBytes()).isEqualTo(65 * MEBIBYTE);
+            assertThat(headroom.copies.totalBytes()).isEqualTo(65 * MEBIBYTE);
             assertThat(state.onChanged(70 * MEBIBYTE, 900 * MEBIBYTE)).isTrue();
         }
-        assertThat(headroom.copyBytes()).isZero();
+        assertThat(headroom.copies.totalBytes()).isZero();
     }
 
     @Test
@@ -102,6 +102,6 @@ final class HeadroomTest {
 
         assertThatThrownBy(ofLarge::takeRest).isInstanceOf(FrozenState.GivenUp.class);
         assertThat(small.encode().takeRest()).hasSize(1 << 20);
-        assertThat(headroom.copyBytes()).isEqualTo(30 * MEBIBYTE);
+        assertThat(headroom.copies.totalBytes()).isEqualTo(30 * MEBIBYTE);
     }
 }

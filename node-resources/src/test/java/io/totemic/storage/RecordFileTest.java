@@ -46,8 +46,8 @@ final class RecordFileTest {
     private byte[] written() throws IOException {
         final RecordFile file = file();
         file.replace(1, List.of(bytes("label"), bytes("")));
-        file.append(bytes("first"));
-        file.append(bytes("second"));
+        file.append(List.of(bytes("first")));
+        file.append(List.of(bytes("second")));
         file.close();
         return Arrays.copyOf(
                 onDisk(), RecordFormat.FILE_HEADER_BYTES + 4 * RecordFormat.HEADER_BYTES + "labelfirstsecond".length());
@@ -105,7 +105,7 @@ final class RecordFileTest {
         final RecordFile file = file();
         file.replace(List.of(bytes("label")));
         final byte[] before = onDisk();
-        file.append(bytes("last".repeat(300)));
+        file.append(List.of(bytes("last".repeat(300))));
         file.close();
         // The power has failed before the header said that the record is synced.
         final byte[] whole = onDisk();
@@ -142,7 +142,7 @@ final class RecordFileTest {
     void shouldMissTheEndOfAFileThatWasCutOffOrZeroed() throws IOException {
         final RecordFile file = file();
         file.replace(List.of(bytes("label")));
-        file.append(bytes("long".repeat(200_000)));
+        file.append(List.of(bytes("long".repeat(200_000))));
         file.close();
         final byte[] content = onDisk();
         assertThat(read(content).condition()).isEqualTo(Condition.INTACT);
@@ -179,7 +179,7 @@ final class RecordFileTest {
         file.replace(List.of(bytes("label")));
         final List<byte[]> afterEachPiece = new ArrayList<>();
         file.onProgress(() -> assertThatCode(() -> afterEachPiece.add(onDisk())).doesNotThrowAnyException());
-        file.append(content);
+        file.append(List.of(content));
         file.close();
         // The header of the record is written before its last piece.
         final byte[] killed = afterEachPiece.get(0);

@@ -7,6 +7,9 @@ package io.totemic.node;
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -70,5 +73,19 @@ public record HostName(String text) {
         // The host 10 is not the node 10.0.0.1.
         return !shorter.matches("[0-9.]*")
                 && longer.toLowerCase(Locale.ROOT).startsWith(shorter.toLowerCase(Locale.ROOT) + ".");
+    }
+
+    /** Whether this name or address is one of this host; false while it cannot be resolved. */
+    public static boolean isLocal(final String address) {
+        try {
+            for (final InetAddress candidate : InetAddress.getAllByName(address)) {
+                if (candidate.isLoopbackAddress() || NetworkInterface.getByInetAddress(candidate) != null) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (final UnknownHostException | SocketException unknown) {
+            return false;
+        }
     }
 }

@@ -343,10 +343,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     private static byte[] encodeCbor(final ObjectWriter by, final Object message) {
         final byte[] cbor = bytesOf(by, message);
-        final byte[] payload = new byte[1 + cbor.length];
-        payload[0] = CBOR;
-        System.arraycopy(cbor, 0, payload, 1, cbor.length);
-        return payload;
+        return ByteBuffer.allocate(1 + cbor.length).put(CBOR).put(cbor).array();
     }
 
     private static byte[] bytesOf(final ObjectWriter by, final Object message) {

@@ -19,8 +19,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
+import java.util.StringJoiner;
 
 /**
  * The format of a trace, version 1. A file contains one or more incarnations of one node. Each begins with a header and
@@ -144,7 +143,7 @@ public final class TraceLines {
     public static String configuration(final long atNs, final Configuration configuration) {
         if (configuration instanceof TransitionalConfiguration transitional) {
             return atNs + " transitional " + transitional.ringId() + " from " + transitional.oldRingId() + " members "
-                    + nodes(transitional.members()) + " left " + nodes(transitional.left());
+                    + list(transitional.members()) + " left " + list(transitional.left());
         }
         return regular(atNs, "regular", (RegularConfiguration) configuration);
     }
@@ -155,8 +154,8 @@ public final class TraceLines {
     }
 
     private static String regular(final long atNs, final String word, final RegularConfiguration regular) {
-        return atNs + " " + word + " " + regular.ringId() + " " + nodes(regular.members()) + " joined "
-                + nodes(regular.joined()) + " uses " + regular.capabilities();
+        return atNs + " " + word + " " + regular.ringId() + " " + list(regular.members()) + " joined "
+                + list(regular.joined()) + " uses " + regular.capabilities();
     }
 
     /** A token was accepted. */
@@ -178,8 +177,8 @@ public final class TraceLines {
             final NodeSet members,
             final NodeSet transitionalSet,
             final QuorumVerdict.State verdict) {
-        return atNs + " group-ring " + encoded(group) + " " + ringId + " " + nodes(members) + " companions "
-                + nodes(transitionalSet) + " " + verdict;
+        return atNs + " group-ring " + encoded(group) + " " + ringId + " " + list(members) + " companions "
+                + list(transitionalSet) + " " + verdict;
     }
 
     /** A member was notified of a change of its group. */
@@ -189,7 +188,7 @@ public final class TraceLines {
             final Collection<GroupMember> members,
             final SortedMap<GroupMember, ChangeReason> joined,
             final SortedMap<GroupMember, ChangeReason> left) {
-        return atNs + " view " + encoded(group) + " " + members(members) + " joined " + changes(joined) + " left "
+        return atNs + " view " + encoded(group) + " " + list(members) + " joined " + changes(joined) + " left "
                 + changes(left);
     }
 
@@ -233,26 +232,16 @@ public final class TraceLines {
         return ringId + ":" + Integer.toUnsignedString(seq);
     }
 
-    private static String nodes(final NodeSet nodes) {
-        return nodes.isEmpty()
-                ? NOBODY
-                : StreamSupport.stream(nodes.spliterator(), false)
-                        .map(NodeId::toString)
-                        .collect(Collectors.joining(","));
-    }
-
-    private static String members(final Collection<GroupMember> members) {
-        return members.isEmpty()
-                ? NOBODY
-                : members.stream().map(GroupMember::toString).collect(Collectors.joining(","));
-    }
-
     private static String changes(final SortedMap<GroupMember, ChangeReason> changes) {
-        return changes.isEmpty()
-                ? NOBODY
-                : changes.entrySet().stream()
-                        .map(change -> change.getKey() + "=" + change.getValue().name())
-                        .collect(Collectors.joining(","));
+        return list(changes.entrySet().stream()
+                .map(change -> change.getKey() + "=" + change.getValue().name())
+                .toList());
+    }
+
+    private static String list(final Iterable<?> items) {
+        final StringJoiner text = new StringJoiner(",").setEmptyValue(NOBODY);
+        items.forEach(item -> text.add(item.toString()));
+        return text.toString();
     }
 
     private static String encoded(final String name) {

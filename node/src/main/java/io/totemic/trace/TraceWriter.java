@@ -9,6 +9,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
+import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
@@ -69,8 +70,7 @@ public final class TraceWriter implements NodeProbe, AutoCloseable {
         this.file = file;
         this.out = out;
         lines = new ManyToOneConcurrentArrayQueue<>(bufferedLines);
-        thread = new Thread(this::write, "totemic-trace");
-        thread.setDaemon(true);
+        thread = new DaemonThreads("totemic-trace").newThread(this::write);
     }
 
     /**
@@ -143,11 +143,7 @@ public final class TraceWriter implements NodeProbe, AutoCloseable {
     @Override
     public void tokenAccepted(final OrfToken token) {
         final long atNs = nowNs();
-        final RingId ringId = token.ringId();
-        final int tokenSeq = token.tokenSeq();
-        final int seq = token.seq();
-        final int aru = token.aru();
-        put(() -> TraceLines.token(atNs, ringId, tokenSeq, seq, aru));
+        put(() -> TraceLines.token(atNs, token.ringId(), token.tokenSeq(), token.seq(), token.aru()));
     }
 
     @Override

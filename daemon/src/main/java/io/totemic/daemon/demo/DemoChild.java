@@ -5,9 +5,9 @@
 package io.totemic.daemon.demo;
 
 import io.totemic.daemon.process.JavaProcess;
+import io.totemic.protocol.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,14 +81,11 @@ final class DemoChild {
         startedNs = System.nanoTime();
         process = builder.start();
         commands = process.outputWriter(StandardCharsets.US_ASCII);
-        final Thread reader = new Thread(this::read, "demo-node-" + node);
-        reader.setDaemon(true);
-        reader.start();
+        new DaemonThreads("demo-node-" + node).newThread(this::read).start();
     }
 
     private void read() {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.US_ASCII))) {
+        try (BufferedReader lines = process.inputReader(StandardCharsets.US_ASCII)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 final long nowNs = System.nanoTime();
                 DemoLine.parse(line).ifPresent(said -> heard(said, nowNs));

@@ -6,20 +6,18 @@ package io.totemic.daemon.demo;
 
 import io.totemic.daemon.keys.KeyFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import org.agrona.IoUtil;
 
 /**
  * The child processes and their temporary directory. Closing it stops and removes everything, whatever happened before.
@@ -155,7 +153,8 @@ final class DemoCluster implements AutoCloseable {
         for (final DemoChild child : ending) {
             isClean &= child.awaitEnd();
         }
-        removeDirectory();
+        // Failures are ignored, because another thread may remove the files first.
+        IoUtil.delete(directory.toFile(), true);
         return isClean;
     }
 
@@ -165,16 +164,6 @@ final class DemoCluster implements AutoCloseable {
             end();
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private void removeDirectory() {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (final IOException | UncheckedIOException gone) {
-            // Another thread has removed the files first, or the file system refuses. Nothing is left to do.
         }
     }
 }

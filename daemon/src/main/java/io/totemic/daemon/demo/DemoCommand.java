@@ -74,10 +74,8 @@ public final class DemoCommand implements Callable<Integer> {
             cluster.close();
             return received.getCount() == 0 ? ExitStatus.OK : ExitStatus.INTERRUPTED;
         });
-        try {
+        try (cluster) {
             return run(plan, cluster, narrator, received, signal);
-        } finally {
-            cluster.close();
         }
     }
 
@@ -103,11 +101,10 @@ public final class DemoCommand implements Callable<Integer> {
                 throw new DemoFailure("a node did not leave the ring and exit");
             }
             narrator.say("all nodes have left the ring and exited");
-            return signal.disarm() ? ExitStatus.OK : awaitSignal();
+            signal.disarmOrAwaitEnd();
+            return ExitStatus.OK;
         } catch (final DemoFailure failure) {
-            if (!signal.disarm()) {
-                return awaitSignal();
-            }
+            signal.disarmOrAwaitEnd();
             narrator.say("FAILED: %s", failure.getMessage());
             failure.logs().forEach(System.err::println);
             return ExitStatus.FAILED;
@@ -124,11 +121,5 @@ public final class DemoCommand implements Callable<Integer> {
         narrator.detail("as JSON: curl http://%s/cluster/members", plan.http(1).address());
         narrator.detail("Ctrl-C ends all nodes");
         cluster.watch();
-    }
-
-    /** A signal ends the process. The thread that handles it determines the status. */
-    private static int awaitSignal() throws InterruptedException {
-        new CountDownLatch(1).await();
-        return ExitStatus.INTERRUPTED;
     }
 }

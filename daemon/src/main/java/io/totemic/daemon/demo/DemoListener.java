@@ -10,11 +10,11 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -34,7 +34,7 @@ final class DemoListener extends AbstractBehavior<DemoListener.Command> {
     record Found(DemoLine ring) implements Command {}
 
     /** Report the round when these nodes have finished it. */
-    record Report(int round, Iterable<Integer> writers) implements Command {}
+    record Report(int round, List<Integer> writers) implements Command {}
 
     private final Consumer<DemoLine> parent;
     private final Map<Integer, RoundTally> tallies = new TreeMap<>();
@@ -108,7 +108,7 @@ final class DemoListener extends AbstractBehavior<DemoListener.Command> {
                     DemoLine.nodes(changed.members().stream()
                             .map(GroupMember::node)
                             .distinct()
-                            .collect(Collectors.toList()))));
+                            .toList())));
         }
     }
 

@@ -5,7 +5,6 @@
 package io.totemic.daemon.demo;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -247,9 +246,7 @@ final class DemoStory {
     }
 
     private static List<Integer> without(final List<Integer> nodes, final int node) {
-        final List<Integer> rest = new ArrayList<>(nodes);
-        rest.remove(Integer.valueOf(node));
-        return rest;
+        return nodes.stream().filter(each -> each != node).toList();
     }
 
     private static String list(final List<Integer> nodes) {

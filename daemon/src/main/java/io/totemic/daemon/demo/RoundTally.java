@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -51,13 +52,8 @@ final class RoundTally {
     }
 
     /** Whether all these senders have finished the round. */
-    boolean hasEnded(final Iterable<Integer> senders) {
-        for (final int sender : senders) {
-            if (!ended.contains(sender)) {
-                return false;
-            }
-        }
-        return true;
+    boolean hasEnded(final List<Integer> senders) {
+        return ended.containsAll(senders);
     }
 
     /** Number of messages so far. */

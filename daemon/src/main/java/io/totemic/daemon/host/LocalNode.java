@@ -11,10 +11,6 @@ import io.totemic.daemon.process.StartFailure;
 import io.totemic.node.HostName;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.Shown;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +43,7 @@ public final class LocalNode {
 
     /** Checks the network interfaces and the name of this host. */
     public static LocalNode of(final String configFile, final ClusterConfig config) {
-        return new LocalNode(configFile, config, HostName.ofThisHost(), LocalNode::isLocal);
+        return new LocalNode(configFile, config, HostName.ofThisHost(), HostName::isLocal);
     }
 
     /** For tests: {@code isHere} decides which addresses of the nodelist this host has. */
@@ -170,18 +166,5 @@ public final class LocalNode {
 
     private static String list(final List<NodeConfig> nodes) {
         return nodes.stream().map(node -> node.nodeId().toString()).collect(Collectors.joining(", "));
-    }
-
-    private static boolean isLocal(final String address) {
-        try {
-            for (final InetAddress candidate : InetAddress.getAllByName(address)) {
-                if (candidate.isLoopbackAddress() || NetworkInterface.getByInetAddress(candidate) != null) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (final UnknownHostException | SocketException unknown) {
-            return false;
-        }
     }
 }

@@ -5,7 +5,7 @@
 package io.totemic.daemon.keys;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,37 +16,25 @@ import java.util.Set;
 /** Creates the file with the key of a cluster. */
 public final class KeyFile {
 
-    /** The step that failed, with its exit status in corosync-keygen. */
-    enum Step {
-        CREATE(2),
-        PROTECT(3),
-        WRITE(4);
-
-        private final int exitStatus;
-
-        Step(final int exitStatus) {
-            this.exitStatus = exitStatus;
-        }
-
-        int exitStatus() {
-            return exitStatus;
-        }
-    }
+    // The exit statuses of corosync-keygen.
+    private static final int NOT_CREATED = 2;
+    private static final int NOT_PROTECTED = 3;
+    static final int NOT_WRITTEN = 4;
 
     /** A key file could not be written. No incomplete file is left behind. */
     static final class Failure extends IOException {
 
         private static final long serialVersionUID = 1L;
 
-        private final Step step;
+        private final int exitStatus;
 
-        private Failure(final Step step, final IOException cause) {
+        private Failure(final int exitStatus, final IOException cause) {
             super(cause.toString(), cause);
-            this.step = step;
+            this.exitStatus = exitStatus;
         }
 
-        Step step() {
-            return step;
+        int exitStatus() {
+            return exitStatus;
         }
     }
 
@@ -63,7 +51,7 @@ public final class KeyFile {
             protect(file);
             write(channel, secret);
         } catch (final Failure failure) {
-            if (failure.step() != Step.CREATE) {
+            if (failure.exitStatus() != NOT_CREATED) {
                 Files.deleteIfExists(file);
             }
             throw failure;
@@ -77,7 +65,7 @@ public final class KeyFile {
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (final IOException notMade) {
-            throw new Failure(Step.CREATE, notMade);
+            throw new Failure(NOT_CREATED, notMade);
         }
     }
 
@@ -85,19 +73,16 @@ public final class KeyFile {
         try {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
         } catch (final IOException notChanged) {
-            throw new Failure(Step.PROTECT, notChanged);
+            throw new Failure(NOT_PROTECTED, notChanged);
         }
     }
 
     private static void write(final FileChannel channel, final byte[] secret) throws IOException {
         try {
-            final ByteBuffer left = ByteBuffer.wrap(secret);
-            while (left.hasRemaining()) {
-                channel.write(left);
-            }
+            Channels.newOutputStream(channel).write(secret);
             channel.force(true);
         } catch (final IOException notWritten) {
-            throw new Failure(Step.WRITE, notWritten);
+            throw new Failure(NOT_WRITTEN, notWritten);
         }
     }
 }

@@ -101,10 +101,10 @@ public final class KeygenCommand implements Callable<Integer> {
                             ? keyFile + " already exists and is not replaced: nodes with the old key and nodes with"
                                     + " the new one could not communicate"
                             : keyFile + " cannot be written: " + failure.getMessage());
-            return failure.step().exitStatus();
+            return failure.exitStatus();
         } catch (final IOException notClosed) {
             err.println(keyFile + " cannot be written: " + notClosed);
-            return KeyFile.Step.WRITE.exitStatus();
+            return KeyFile.NOT_WRITTEN;
         } finally {
             Arrays.fill(secret, (byte) 0);
         }

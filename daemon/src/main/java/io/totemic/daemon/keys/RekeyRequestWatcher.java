@@ -8,6 +8,7 @@ import io.totemic.Keys;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.core.KeyChange;
@@ -34,11 +35,8 @@ public final class RekeyRequestWatcher implements AutoCloseable {
     private final RekeyFiles files;
     private final Keys keys;
     private final KeySource source;
-    private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(task -> {
-        final Thread thread = new Thread(task, "rekey-desk");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService executor =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("rekey-desk"));
 
     /** Starts watching at once. */
     @SuppressWarnings("FutureReturnValueIgnored") // runs until close()

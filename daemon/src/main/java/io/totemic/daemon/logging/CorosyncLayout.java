@@ -74,15 +74,13 @@ final class CorosyncLayout extends LayoutBase<ILoggingEvent> {
 
     /** The line from the priority on, without a line feed. */
     String withPriority(final ILoggingEvent event) {
-        final StringBuilder line = new StringBuilder(160);
-        padded(line, level(event.getLevel()), LEVEL_WIDTH);
-        return line.append(' ').append(withoutOrigin(event)).toString();
+        return padded(level(event.getLevel()), LEVEL_WIDTH) + " " + withoutOrigin(event);
     }
 
     /** The line from the tag on, without a line feed. */
     String withoutOrigin(final ILoggingEvent event) {
         final StringBuilder line = new StringBuilder(160).append('[');
-        padded(line, tag(event.getLoggerName()), TAG_WIDTH);
+        line.append(padded(tag(event.getLoggerName()), TAG_WIDTH));
         line.append("] ").append(event.getFormattedMessage());
         final IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null && withTraces) {
@@ -95,10 +93,6 @@ final class CorosyncLayout extends LayoutBase<ILoggingEvent> {
 
     private static boolean isNew(final IThrowableProxy thrown, final ILoggingEvent event) {
         return thrown.getMessage() != null && !event.getFormattedMessage().contains(thrown.getMessage());
-    }
-
-    private static void padded(final StringBuilder line, final String text, final int width) {
-        line.append(text).append(" ".repeat(Math.max(0, width - text.length())));
     }
 
     /** Corosync's priority for a level. */
@@ -123,5 +117,9 @@ final class CorosyncLayout extends LayoutBase<ILoggingEvent> {
 
     private static String tag(final String logger) {
         return logger.startsWith(SUBSYSTEM_PREFIX) ? logger.substring(SUBSYSTEM_PREFIX.length()) : OTHER_TAG;
+    }
+
+    private static String padded(final String text, final int width) {
+        return text + " ".repeat(Math.max(0, width - text.length()));
     }
 }

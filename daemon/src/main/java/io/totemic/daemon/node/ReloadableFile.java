@@ -16,6 +16,7 @@ import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.ipc.ServedConfiguration;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
@@ -73,11 +74,7 @@ final class ReloadableFile implements ConfigurationFile {
         this.file = file;
         this.running = running;
         version = running.config().totem().configVersion();
-        blocking = Executors.newSingleThreadExecutor(task -> {
-            final Thread thread = new Thread(task, "totemic-reload");
-            thread.setDaemon(true);
-            return thread;
-        });
+        blocking = Executors.newSingleThreadExecutor(new DaemonThreads("totemic-reload"));
     }
 
     Path path() {

@@ -24,10 +24,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.agrona.IoUtil;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -66,7 +65,7 @@ public final class WarmUpCommand implements Callable<Integer> {
             System.err.println(failure.getMessage());
             return failure.exitStatus();
         } finally {
-            remove(directory);
+            IoUtil.delete(directory.toFile(), false);
         }
     }
 
@@ -128,13 +127,5 @@ public final class WarmUpCommand implements Callable<Integer> {
                     }
                 }
                 """.formatted("k".repeat(ClusterKey.SECRET_MIN_BYTES), port, directory);
-    }
-
-    private static void remove(final Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        }
     }
 }

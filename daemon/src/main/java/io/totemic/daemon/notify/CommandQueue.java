@@ -5,6 +5,7 @@
 package io.totemic.daemon.notify;
 
 import io.totemic.daemon.notify.core.Report;
+import io.totemic.protocol.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,7 +26,7 @@ final class CommandQueue {
     private final Duration limit;
     private final Consumer<String> log;
     private final ArrayDeque<Report> waiting = new ArrayDeque<>();
-    private final Thread thread = new Thread(this::run, "totemic-notify-command");
+    private final Thread thread = new DaemonThreads("totemic-notify-command").newThread(this::run);
     private long missed;
     private long missedAtMs;
     private boolean isEnding;
@@ -41,7 +42,6 @@ final class CommandQueue {
     static CommandQueue start(
             final String command, final Duration limit, final int waitingMax, final Consumer<String> log) {
         final CommandQueue queue = new CommandQueue(command, limit, waitingMax, log);
-        queue.thread.setDaemon(true);
         queue.thread.start();
         return queue;
     }

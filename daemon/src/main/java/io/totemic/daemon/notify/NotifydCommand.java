@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -186,10 +185,7 @@ public final class NotifydCommand implements Callable<Integer> {
         if (commands != null) {
             commands.finish();
         }
-        if (!signal.disarm()) {
-            // The thread that handles the signal ends the process.
-            new CountDownLatch(1).await();
-        }
+        signal.disarmOrAwaitEnd();
         return 1;
     }
 

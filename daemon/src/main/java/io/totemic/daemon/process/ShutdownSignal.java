@@ -5,6 +5,7 @@
 package io.totemic.daemon.process;
 
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
@@ -43,5 +44,12 @@ public final class ShutdownSignal {
      */
     public boolean disarm() {
         return isArmed.getAndSet(false);
+    }
+
+    /** Like {@link #disarm}, but does not return if a signal came first, because its handler ends the process. */
+    public void disarmOrAwaitEnd() throws InterruptedException {
+        if (!disarm()) {
+            new CountDownLatch(1).await();
+        }
     }
 }

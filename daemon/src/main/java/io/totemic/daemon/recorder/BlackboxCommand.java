@@ -9,17 +9,15 @@ import io.totemic.config.ConfigException;
 import io.totemic.daemon.process.DurationConverter;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.protocol.Shown;
+import io.totemic.storage.NodeFolder;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -130,14 +128,7 @@ public final class BlackboxCommand implements Callable<Integer> {
         }
         places.add(Path.of("/var/lib/totemic"));
         places.add(Path.of("/var/lib/corosync"));
-        final Path besides = Path.of("totemic-state");
-        if (Files.isDirectory(besides)) {
-            try (DirectoryStream<Path> ofNodes = Files.newDirectoryStream(besides)) {
-                final List<Path> sorted = new ArrayList<>();
-                ofNodes.forEach(sorted::add);
-                sorted.stream().sorted().forEach(places::add);
-            }
-        }
+        places.addAll(NodeFolder.list(Path.of("totemic-state")));
         return places;
     }
 
@@ -150,17 +141,18 @@ public final class BlackboxCommand implements Callable<Integer> {
         }
         out.printf(
                 "Node %s of cluster %s, started %s, %s%n",
-                recording.node(), Shown.text(recording.cluster()), at(recording.began()), end(file, whole));
+                recording.node(), Shown.text(recording.cluster()), time.format(recording.began()), end(file, whole));
         for (final Recording.Entry entry : recording.entries()) {
             if (entry.missing() == Recording.Missing.ALL
                     || (hasFrames && entry.missing() != Recording.Missing.NOTHING)) {
-                out.printf("%s ... earlier events are missing%n", at(recording.timeOf(entry)));
+                out.printf("%s ... earlier events are missing%n", time.format(recording.timeOf(entry)));
             }
             // The log says the same as the other events.
             if (entry.isLog() || (hasFrames && entry.isFrequent())) {
                 out.printf(
                         "%s %s%n",
-                        at(recording.timeOf(entry)), Shown.text(entry.isLog() ? entry.text() : inWords(entry.text())));
+                        time.format(recording.timeOf(entry)),
+                        Shown.text(entry.isLog() ? entry.text() : inWords(entry.text())));
             }
         }
         out.println();
@@ -178,10 +170,6 @@ public final class BlackboxCommand implements Callable<Integer> {
                 + " of node " + words[hasMore ? 4 : 3] + " on ring " + words[1];
     }
 
-    private String at(final Instant instant) {
-        return time.format(instant);
-    }
-
     private String end(final Path file, final Recording recording) throws IOException {
         if (recording.hasEnd()) {
             return "stopped";
@@ -191,6 +179,6 @@ public final class BlackboxCommand implements Callable<Integer> {
         }
         final List<Recording.Entry> entries = recording.entries();
         return "killed or crashed after "
-                + (entries.isEmpty() ? "its start" : at(recording.timeOf(entries.get(entries.size() - 1))));
+                + (entries.isEmpty() ? "its start" : time.format(recording.timeOf(entries.get(entries.size() - 1))));
     }
 }

@@ -9,6 +9,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
+import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
@@ -106,7 +107,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
 
     private FlightRecorder(final Path directory, final NodeId node, final String clusterName, final SteadyClock clock) {
         this.clock = clock;
-        writer = thread("totemic-recorder", () -> run(directory, node, clusterName));
+        writer = new DaemonThreads("totemic-recorder").newThread(() -> run(directory, node, clusterName));
     }
 
     /**
@@ -124,12 +125,6 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
         final FlightRecorder recorder = new FlightRecorder(directory, node, clusterName, clock);
         recorder.writer.start();
         return recorder;
-    }
-
-    private static Thread thread(final String name, final Runnable task) {
-        final Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     /**
@@ -202,7 +197,9 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
 
     private void run(final Path directory, final NodeId node, final String clusterName) {
         try (RecorderFile file = awaitFile(directory, node, clusterName)) {
-            thread("totemic-recorder-sync", () -> sync(file)).start();
+            new DaemonThreads("totemic-recorder-sync")
+                    .newThread(() -> sync(file))
+                    .start();
             write(file);
         } catch (final IOException | RuntimeException failure) {
             if (!isClosing) {

@@ -7,7 +7,9 @@ package io.totemic.daemon.recorder;
 import io.totemic.protocol.NodeId;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,25 +74,19 @@ final class RecorderFile implements AutoCloseable {
         final FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
             channel.lock();
+            final OutputStream out = Channels.newOutputStream(channel);
             final byte[] header = header(node, began, clusterName, EVENTS_BYTES, FRAMES_BYTES);
-            write(channel, header);
+            out.write(header);
             // Written and not only reserved: the recorder is to work when the disk has become full.
             final byte[] zeros = new byte[ZEROS_BYTES];
             for (int done = 0; done < EVENTS_BYTES + FRAMES_BYTES; done += ZEROS_BYTES) {
-                write(channel, zeros);
+                out.write(zeros);
             }
             return new RecorderFile(channel, header.length, startedMs);
         } catch (final IOException failure) {
             channel.close();
             Files.deleteIfExists(file);
             throw failure;
-        }
-    }
-
-    private static void write(final FileChannel channel, final byte[] bytes) throws IOException {
-        final ByteBuffer content = ByteBuffer.wrap(bytes);
-        while (content.hasRemaining()) {
-            channel.write(content);
         }
     }
 

@@ -41,7 +41,6 @@ public record Recording(String node, String cluster, Instant began, String heade
     private static final Pattern STEP_LINE =
             Pattern.compile("[0-9]+" + Pattern.quote(LOG + STEP) + "(-?[0-9]{1,15}) ms");
     private static final int HEADER_WORDS = 10;
-    private static final long NS_PER_SECOND = 1_000_000_000L;
 
     /** What is missing directly before an entry, because it was overwritten or damaged. */
     public enum Missing {
@@ -122,12 +121,7 @@ public record Recording(String node, String cluster, Instant began, String heade
                     part(content, headerBytes, eventsBytes, salt),
                     part(content, Math.addExact(headerBytes, eventsBytes), framesBytes, salt));
             return new Recording(
-                    words[3],
-                    words[9],
-                    Instant.ofEpochSecond(baseNs / NS_PER_SECOND, baseNs % NS_PER_SECOND)
-                            .plusMillis(stepMs(entries)),
-                    header,
-                    entries);
+                    words[3], words[9], Instant.EPOCH.plusNanos(baseNs).plusMillis(stepMs(entries)), header, entries);
         } catch (final ArithmeticException | IllegalArgumentException damaged) {
             throw new IOException(source + " has a damaged header: " + damaged.getMessage(), damaged);
         }

@@ -72,7 +72,7 @@ final class Restoration {
         }
     }
 
-    private static IOException running(final NodeFolder folder) {
+    static IOException running(final NodeFolder folder) {
         return new IOException("node " + folder.node() + " is running on " + folder.directory() + ": stop it first");
     }
 

@@ -36,9 +36,7 @@ final class StateRepair implements AutoCloseable {
                 throw new IOException(file + " belongs to " + Files.getOwner(file) + ": run this as that user");
             }
         }
-        lock = StateLock.tryAcquire(folder.directory(), folder.node())
-                .orElseThrow(() -> new IOException(
-                        "node " + folder.node() + " is running on " + folder.directory() + ": stop it first"));
+        lock = StateLock.tryAcquire(folder.directory(), folder.node()).orElseThrow(() -> Restoration.running(folder));
     }
 
     /** The node forgets its cluster, and its durable states belong to the next one that it is part of. */

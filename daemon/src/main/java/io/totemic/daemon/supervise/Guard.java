@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * A small process that kills the command if this process ends without having done so, for example by SIGKILL. The
  * operating system then closes the pipe between the two.
  */
-final class Guard {
+record Guard(Process process) {
 
     /** The argument is the directory of the heartbeat pipe. It is removed in any case. */
     private static final String SCRIPT = """
@@ -23,12 +23,6 @@ final class Guard {
             rm -f "$1/heartbeat"
             rmdir "$1"
             """;
-
-    private final Process process;
-
-    private Guard(final Process process) {
-        this.process = process;
-    }
 
     /** Starts a guard that has nothing to kill yet. */
     static Guard start(final Path directory) throws IOException {
@@ -62,9 +56,5 @@ final class Guard {
     void end() throws IOException {
         process.getOutputStream().close();
         process.onExit().join();
-    }
-
-    Process process() {
-        return process;
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.supervise;
 
+import io.totemic.protocol.DaemonThreads;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -17,15 +18,10 @@ final class HeartbeatPipe {
 
     private static final int BUFFER_BYTES = 4096;
 
-    private final Path path;
+    private HeartbeatPipe() {}
 
-    private HeartbeatPipe(final Path path) {
-        this.path = path;
-    }
-
-    /** Creates the pipe and calls {@code onHeartbeat} on a thread that ends with the process. */
-    static HeartbeatPipe open(final Path directory, final Runnable onHeartbeat)
-            throws IOException, InterruptedException {
+    /** Creates the pipe, returns its path, and calls {@code onHeartbeat} on a thread that ends with the process. */
+    static Path open(final Path directory, final Runnable onHeartbeat) throws IOException, InterruptedException {
         final Path path = directory.resolve("heartbeat");
         final Process make = new ProcessBuilder("mkfifo", "-m", "600", path.toString())
                 .redirectErrorStream(true)
@@ -36,10 +32,10 @@ final class HeartbeatPipe {
         }
         // Also opened for writing: then it has no end when the last process of the command closes it.
         final RandomAccessFile pipe = new RandomAccessFile(path.toFile(), "rw");
-        final Thread reader = new Thread(() -> read(pipe, onHeartbeat), "totemic-heartbeats");
-        reader.setDaemon(true);
-        reader.start();
-        return new HeartbeatPipe(path);
+        new DaemonThreads("totemic-heartbeats")
+                .newThread(() -> read(pipe, onHeartbeat))
+                .start();
+        return path;
     }
 
     private static void read(final RandomAccessFile pipe, final Runnable onHeartbeat) {
@@ -52,9 +48,5 @@ final class HeartbeatPipe {
             // Without heartbeats, the command counts as unhealthy.
             System.err.println("totemic supervise: heartbeats cannot be read: " + broken);
         }
-    }
-
-    Path path() {
-        return path;
     }
 }

@@ -7,6 +7,7 @@ package io.totemic.daemon.supervise;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.management.status.NodeQuestion;
+import io.totemic.protocol.DaemonThreads;
 import io.totemic.supervision.core.QuorumAnswer;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -26,11 +27,7 @@ final class QuorumClient {
 
     private final ObjectMapper json = new ObjectMapper();
     private final String node;
-    private final Executor threads = Executors.newCachedThreadPool(task -> {
-        final Thread thread = new Thread(task, "quorum-client");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final Executor threads = Executors.newCachedThreadPool(new DaemonThreads("quorum-client"));
 
     /** @param node host and port */
     QuorumClient(final String node) {

@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -135,10 +135,7 @@ public final class SuperviseCommand implements Callable<Integer> {
                 specification.commandLine().getErr());
         final ShutdownSignal signal = ShutdownSignal.watch(supervisor::stop);
         final int status = supervisor.run();
-        if (!signal.disarm()) {
-            // The thread that handles the signal ends the process.
-            new CountDownLatch(1).await();
-        }
+        signal.disarmOrAwaitEnd();
         return status;
     }
 
@@ -180,12 +177,8 @@ public final class SuperviseCommand implements Callable<Integer> {
         if (program.contains("/")) {
             return isProgram(new File(program));
         }
-        for (final String directory : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
-            if (isProgram(new File(directory, program))) {
-                return true;
-            }
-        }
-        return false;
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+                .anyMatch(directory -> isProgram(new File(directory, program)));
     }
 
     private static boolean isProgram(final File file) {

@@ -46,7 +46,7 @@ final class Supervisor {
 
     private ProcessTree tree;
     private Guard guard;
-    private HeartbeatPipe heartbeats;
+    private Path heartbeats;
     private Process run;
     private boolean hasRunEnded;
     private long lookAtNs = Supervision.NEVER_NS;
@@ -178,7 +178,7 @@ final class Supervisor {
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT)
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         if (heartbeats != null) {
-            builder.environment().put(HeartbeatPipe.VARIABLE, heartbeats.path().toString());
+            builder.environment().put(HeartbeatPipe.VARIABLE, heartbeats.toString());
         }
         final Process started = tree.startGuarded(builder, command);
         run = started;

@@ -69,7 +69,7 @@ final class StateCommandTest {
                 StateLabel.of(new Version(4, 4, 1, 0), 1, NODE, ReplicaSet.of(new ClusterId(cluster)), group)
                         .encode(),
                 new byte[] {1}));
-        file.append(ENTRY);
+        file.append(List.of(ENTRY));
         file.close();
     }
 

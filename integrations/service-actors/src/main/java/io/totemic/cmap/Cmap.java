@@ -101,11 +101,5 @@ public final class Cmap {
     public record Tracking(long tracker) implements Answer {}
 
     /** Notifies a subscriber of a change: once for all its trackers, or their number could flood its mailbox. */
-    public record Changed(java.util.List<Long> trackers, CmapChange change) {
-
-        /** For one tracker. */
-        public Changed(final long tracker, final CmapChange change) {
-            this(java.util.List.of(tracker), change);
-        }
-    }
+    public record Changed(java.util.List<Long> trackers, CmapChange change) {}
 }

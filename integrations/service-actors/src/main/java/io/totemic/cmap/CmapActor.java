@@ -68,12 +68,7 @@ public final class CmapActor extends AbstractBehavior<Cmap.Command> {
     /** Statistics at the last comparison. */
     private SortedMap<String, CmapValue> compared = Collections.emptySortedMap();
 
-    /** The behaviour of an empty map, with statistics from {@code source}. */
-    public static Behavior<Cmap.Command> create(final Statistics source) {
-        return create(source, KeyRoom.UNLIMITED);
-    }
-
-    /** The same, with limited room for the keys of users. */
+    /** The behaviour of an empty map, with statistics from {@code source} and limited room for the keys of users. */
     public static Behavior<Cmap.Command> create(final Statistics source, final KeyRoom room) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new CmapActor(context, timers, source, room)));
     }

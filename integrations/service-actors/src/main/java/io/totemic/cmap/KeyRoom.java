@@ -7,17 +7,6 @@ package io.totemic.cmap;
 /** The memory for the keys that users write. */
 public interface KeyRoom {
 
-    /** Room without a limit. */
-    KeyRoom UNLIMITED = new KeyRoom() {
-        @Override
-        public boolean tryTake(final long bytes, final boolean isSetting) {
-            return true;
-        }
-
-        @Override
-        public void release(final long bytes) {}
-    };
-
     /** Takes {@code bytes} if there is room. Some is kept for settings, which Pacemaker writes when it starts. */
     boolean tryTake(long bytes, boolean isSetting);
 

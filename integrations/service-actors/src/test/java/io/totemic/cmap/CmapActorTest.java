@@ -11,6 +11,7 @@ import io.totemic.cmap.core.CmapRefusal;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,17 @@ import org.junit.jupiter.api.Test;
 /** The answers of the configuration map, and its notifications. */
 class CmapActorTest {
 
+    /** Room without a limit. */
+    private static final KeyRoom UNLIMITED = new KeyRoom() {
+        @Override
+        public boolean tryTake(final long bytes, final boolean isSetting) {
+            return true;
+        }
+
+        @Override
+        public void release(final long bytes) {}
+    };
+
     private static final CmapValue ONE = CmapValue.u32(1);
     private static final CmapValue TWO = CmapValue.u32(2);
     private static final int ALL = CmapTracker.ADD | CmapTracker.MODIFY | CmapTracker.DELETE;
@@ -33,10 +45,12 @@ class CmapActorTest {
     private final ManualTime time = ManualTime.get(kit.system());
     private final AtomicInteger reads = new AtomicInteger();
     private final TreeMap<String, CmapValue> counted = new TreeMap<>(Map.of("stats.tx", ONE));
-    private final ActorRef<Cmap.Command> cmap = kit.spawn(CmapActor.create(() -> {
-        reads.incrementAndGet();
-        return CompletableFuture.completedFuture(new TreeMap<>(counted));
-    }));
+    private final ActorRef<Cmap.Command> cmap = kit.spawn(CmapActor.create(
+            () -> {
+                reads.incrementAndGet();
+                return CompletableFuture.completedFuture(new TreeMap<>(counted));
+            },
+            UNLIMITED));
     // One inbox for both, like the connection of a client.
     private final TestProbe<Object> client = kit.createTestProbe();
 
@@ -52,7 +66,7 @@ class CmapActorTest {
         cmap.tell(new Cmap.Set(
                 Cmap.Name.CONFIGURATION, "app.key", ONE, client.getRef().narrow()));
 
-        client.expectMessage(new Cmap.Changed(1, new CmapChange("app.key", ONE, null)));
+        client.expectMessage(new Cmap.Changed(List.of(1L), new CmapChange("app.key", ONE, null)));
         client.expectMessage(new Cmap.Done());
     }
 
@@ -110,7 +124,7 @@ class CmapActorTest {
 
         time.timePasses(Duration.ofMillis(1500));
 
-        client.expectMessage(new Cmap.Changed(1, new CmapChange("stats.tx", TWO, ONE)));
+        client.expectMessage(new Cmap.Changed(List.of(1L), new CmapChange("stats.tx", TWO, ONE)));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
+import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.replicated.Place;
@@ -70,11 +71,8 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     /** Any other claim of this provider is left over from an attempt that was given up. */
     private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
-    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, task -> {
-        final Thread thread = new Thread(task, "totemic-shedlock");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, new DaemonThreads("totemic-shedlock"));
 
     /** Opens the map {@code shedlock} on this node. */
     @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer

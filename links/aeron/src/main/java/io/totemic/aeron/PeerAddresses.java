@@ -39,9 +39,6 @@ final class PeerAddresses implements AutoCloseable {
     static final long UNKNOWN_INTERVAL_MS = TimeUnit.SECONDS.toMillis(1);
     static final long AWAY_INTERVAL_MS = TimeUnit.SECONDS.toMillis(5);
 
-    /** The number of a node that is not in the nodelist. */
-    static final int UNLISTED = -1;
-
     private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final Pattern IPV4_LITERAL = Pattern.compile("[0-9.]+");
 

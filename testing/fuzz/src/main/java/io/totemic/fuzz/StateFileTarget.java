@@ -86,8 +86,8 @@ final class StateFileTarget implements FuzzTarget {
         try {
             final RecordFile file = file();
             file.replace(List.of(new byte[] {1}, new byte[] {2, 3}));
-            file.append(agreed);
-            file.append(executed);
+            file.append(List.of(agreed));
+            file.append(List.of(executed));
             file.close();
             return List.of(agreed, executed, Arrays.copyOf(Files.readAllBytes(path), SEED_BYTES));
         } catch (final IOException e) {

@@ -22,7 +22,6 @@ public final class VotequorumMessages {
     public static final int SET_VOTES = 2;
     public static final int TRACK = 3;
     public static final int UNTRACK = 4;
-    public static final int FIRST_OF_DEVICE = 5;
 
     private static final int[] REQUEST_BYTES = {20, 20, 24, 28, 16, 271, 271, 526, 296, 276};
 

@@ -11,16 +11,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A small block of memory outside the heap, for the arguments of system calls. Freed when the object is garbage
  * collected.
  */
-final class NativeMemory {
-
-    private final UnsafeBuffer buffer;
+record NativeMemory(UnsafeBuffer buffer) {
 
     NativeMemory(final int bytes) {
-        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(bytes));
-    }
-
-    UnsafeBuffer buffer() {
-        return buffer;
+        this(new UnsafeBuffer(ByteBuffer.allocateDirect(bytes)));
     }
 
     long address() {

@@ -10,7 +10,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
@@ -45,10 +44,7 @@ public final class NodeCall implements Closeable {
         final SocketChannel node = connect();
         final NodeCall call = new NodeCall(node);
         try {
-            for (final ByteBuffer left = ByteBuffer.wrap(ToolProtocol.request(tool, arguments));
-                    left.hasRemaining(); ) {
-                node.write(left);
-            }
+            Channels.newOutputStream(node).write(ToolProtocol.request(tool, arguments));
             return call;
         } catch (final IOException failure) {
             call.close();

@@ -61,11 +61,6 @@ public final class CmapValue {
         return integer(CmapType.U8, value);
     }
 
-    /** 0 to 65535. */
-    public static CmapValue u16(final int value) {
-        return integer(CmapType.U16, value);
-    }
-
     /** 0 to 4294967295. */
     public static CmapValue u32(final long value) {
         return integer(CmapType.U32, value);
@@ -93,22 +88,12 @@ public final class CmapValue {
 
     /** A number of 32 bits with a fraction. */
     public static CmapValue real(final float value) {
-        return new CmapValue(
-                CmapType.FLOAT,
-                ByteBuffer.allocate(Float.BYTES)
-                        .order(ByteOrder.nativeOrder())
-                        .putFloat(value)
-                        .array());
+        return new CmapValue(CmapType.FLOAT, u32(Float.floatToRawIntBits(value)).bytes);
     }
 
     /** A number of 64 bits with a fraction. */
     public static CmapValue real(final double value) {
-        return new CmapValue(
-                CmapType.DOUBLE,
-                ByteBuffer.allocate(Double.BYTES)
-                        .order(ByteOrder.nativeOrder())
-                        .putDouble(value)
-                        .array());
+        return new CmapValue(CmapType.DOUBLE, u64(Double.doubleToRawLongBits(value)).bytes);
     }
 
     /** Its type. */
@@ -151,15 +136,12 @@ public final class CmapValue {
 
     /** For people: a string without its NUL, a number in digits, or the length of other values. */
     public String text() {
+        final ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder());
         return switch (type) {
             case STRING -> new String(bytes, 0, bytes.length - 1, StandardCharsets.UTF_8);
             case BINARY -> bytes.length + " bytes";
-            case FLOAT ->
-                Float.toString(
-                        ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getFloat());
-            case DOUBLE ->
-                Double.toString(
-                        ByteBuffer.wrap(bytes).order(ByteOrder.nativeOrder()).getDouble());
+            case FLOAT -> Float.toString(buffer.getFloat());
+            case DOUBLE -> Double.toString(buffer.getDouble());
             default -> type.isSigned() ? Long.toString(integer()) : Long.toUnsignedString(integer());
         };
     }

@@ -72,7 +72,7 @@ final class SmallHeapTest {
             write(map, key).thenRun(() -> keepWriting(map, key));
         }
         if (cluster.view(3).isUp()) {
-            mostBacklogBytes = Math.max(mostBacklogBytes, headroomOn(3).backlogBytes());
+            mostBacklogBytes = Math.max(mostBacklogBytes, headroomOn(3).backlogs.totalBytes());
         }
     }
 
@@ -94,8 +94,8 @@ final class SmallHeapTest {
         });
         cluster.runFor(Duration.ofSeconds(3));
         assertThat(List.of(1, 2, 3)).allSatisfy(each -> {
-            assertThat(headroomOn(each).backlogBytes()).isZero();
-            assertThat(headroomOn(each).copyBytes()).isZero();
+            assertThat(headroomOn(each).backlogs.totalBytes()).isZero();
+            assertThat(headroomOn(each).copies.totalBytes()).isZero();
         });
     }
 

@@ -8,6 +8,8 @@ import io.totemic.cmap.core.CmapType;
 import io.totemic.cmap.core.CmapValue;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A value that {@code corosync-cmapctl} sets. Like {@code sscanf} in C, it ignores what follows a number.
@@ -17,15 +19,9 @@ import java.util.Map;
  */
 public record CmapInput(CmapValue value, String mistake) {
 
-    private static final Map<String, CmapType> INTEGERS = Map.of(
-            "i8", CmapType.I8,
-            "u8", CmapType.U8,
-            "i16", CmapType.I16,
-            "u16", CmapType.U16,
-            "i32", CmapType.I32,
-            "u32", CmapType.U32,
-            "i64", CmapType.I64,
-            "u64", CmapType.U64);
+    private static final Map<String, CmapType> INTEGERS = Stream.of(CmapType.values())
+            .filter(CmapType::isInteger)
+            .collect(Collectors.toMap(CmapLine::nameOf, type -> type));
 
     /** The value of {@code type} in {@code text}. */
     public static CmapInput of(final String type, final String text) {

@@ -63,7 +63,7 @@ public final class CmapLine {
         };
     }
 
-    private static String nameOf(final CmapType type) {
+    static String nameOf(final CmapType type) {
         return switch (type) {
             case FLOAT -> "flt";
             case DOUBLE -> "dbl";

@@ -65,7 +65,7 @@ public final class QuorumReport {
                 + line("Date", date)
                 + line("Quorum provider", "corosync_votequorum")
                 + line("Nodes", status.members().size())
-                + line("Node ID", nodeId(cluster.self()))
+                + line("Node ID", format.nodeId(cluster.self()))
                 + line("Ring ID", ringId())
                 + line("Quorate", isQuorate ? "Yes" : "No")
                 + "\n"
@@ -117,7 +117,7 @@ public final class QuorumReport {
                 .append(withDevice ? "   Qdevice " : "")
                 .append("Name\n");
         for (final Node member : members) {
-            text.append(String.format("%10s %10s ", nodeId(member.node()), member.votes()))
+            text.append(String.format("%10s %10s ", format.nodeId(member.node()), member.votes()))
                     .append(withDevice ? String.format("%10s ", deviceState(member)) : "")
                     .append(name(member.node()))
                     .append(member.equals(self) ? " (local)\n" : "\n");
@@ -154,10 +154,6 @@ public final class QuorumReport {
                         + (flags.contains(Flag.DEVICE_CAST_VOTE) ? "V," : "NV,")
                         + (flags.contains(Flag.DEVICE_MASTER_WINS) ? "MW" : "NMW")
                 : "NR";
-    }
-
-    private String nodeId(final NodeId node) {
-        return format.nodeId(node);
     }
 
     private String name(final NodeId node) {

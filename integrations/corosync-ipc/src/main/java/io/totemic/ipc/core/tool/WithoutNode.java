@@ -17,7 +17,10 @@ public final class WithoutNode {
     /** The answer to a call of {@code tool}. */
     public static ToolAnswer answer(final String tool, final List<String> arguments) {
         return switch (tool) {
-            case ToolProtocol.QUORUMTOOL -> quorumtool(QuorumRequest.parse(arguments));
+            case ToolProtocol.QUORUMTOOL ->
+                QuorumRequest.parse(arguments) instanceof QuorumRequest.Answered answered
+                        ? answered.answer()
+                        : ToolAnswer.failed("Cannot initialize CMAP service\n");
             case ToolProtocol.CFGTOOL -> cfgtool(CfgRequest.parse(arguments));
             case ToolProtocol.CMAPCTL ->
                 CmapRequest.parse(arguments) instanceof CmapRequest.Answered answered
@@ -29,12 +32,6 @@ public final class WithoutNode {
                         : ToolAnswer.failed("Could not initialize corosync cpg API error 2\n");
             default -> ToolAnswer.failed("There is no tool " + tool + "\n");
         };
-    }
-
-    private static ToolAnswer quorumtool(final QuorumRequest request) {
-        return request instanceof QuorumRequest.Answered mistake
-                ? mistake.answer()
-                : ToolAnswer.failed("Cannot initialize CMAP service\n");
     }
 
     private static ToolAnswer cfgtool(final CfgRequest request) {
