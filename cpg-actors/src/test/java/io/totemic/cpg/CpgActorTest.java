@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.cpg.core.CpgMessage;
 import io.totemic.cpg.core.CpgSettings;
 import io.totemic.cpg.core.Lag;
+import io.totemic.cpg.core.SentBytes;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -32,7 +33,6 @@ import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.TrackerCommand;
 import io.totemic.totem.core.DeliveredMessage;
-import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import java.nio.ByteBuffer;
@@ -392,7 +392,7 @@ class CpgActorTest {
             assertThat(submissions
                             .expectMessageClass(HolderCommand.Submit.class)
                             .messages())
-                    .extracting(OutgoingMessage::bytes)
+                    .extracting(SentBytes::of)
                     .containsExactly(
                             CpgMessage.leave(2, ChangeReason.PROCDOWN), CpgMessage.leave(3, ChangeReason.PROCDOWN));
         } finally {
@@ -422,11 +422,10 @@ class CpgActorTest {
     private record Stranger() implements ProtocolMessage {}
 
     private static byte[] bodyOf(final TestProbe<HolderCommand> submissions) {
-        return submissions
+        return SentBytes.of(submissions
                 .expectMessageClass(HolderCommand.Submit.class)
                 .messages()
-                .get(0)
-                .bytes();
+                .get(0));
     }
 
     private void wire() {
@@ -455,10 +454,8 @@ class CpgActorTest {
     }
 
     private byte[] submitted() {
-        return ((HolderCommand.Submit) holder.receiveMessage())
-                .messages()
-                .get(0)
-                .bytes();
+        return SentBytes.of(
+                ((HolderCommand.Submit) holder.receiveMessage()).messages().get(0));
     }
 
     private void deliver(final NodeId sender, final byte[] body) {
@@ -467,7 +464,7 @@ class CpgActorTest {
 
     private static ServiceEvent.MessagesDelivered delivery(final NodeId sender, final byte[] body) {
         return new ServiceEvent.MessagesDelivered(
-                List.of(new DeliveredMessage(ServiceId.CPG, sender, RING, 7, 0, body)));
+                List.of(new DeliveredMessage(ServiceId.CPG, sender, RING, 7, 0, body, 0, body.length, null)));
     }
 
     private static ServiceEvent.Synchronised synchronised() {

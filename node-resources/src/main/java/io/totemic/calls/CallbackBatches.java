@@ -5,7 +5,6 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.protocol.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -142,18 +142,13 @@ public final class RecordFile {
      * files. A damaged file is kept with the ending {@code .damaged}.
      */
     public void replace(final List<byte[]> records) throws IOException {
-        replace(RecordFormat.LATEST, records);
-    }
-
-    /** The same in this format, 1 or 2. */
-    public void replace(final int number, final List<byte[]> records) throws IOException {
         replace(
-                number,
+                RecordFormat.LATEST,
                 records.get(0),
                 records.stream().skip(1).map(ByteSource::of).toList());
     }
 
-    /** The same with further records that are made while they are written. */
+    /** The same in this format, 1 or 2, with further records that are made while they are written. */
     public void replace(final int number, final byte[] first, final List<ByteSource> further) throws IOException {
         final long furtherBytes = further.stream()
                 .mapToLong(record -> RecordFormat.HEADER_BYTES + (long) record.remainingBytes())

@@ -45,7 +45,7 @@ final class RecordFileTest {
     /** The bytes of a file of format 1 with four records, without the zeros after them. */
     private byte[] written() throws IOException {
         final RecordFile file = file();
-        file.replace(1, List.of(bytes("label"), bytes("")));
+        file.replace(1, bytes("label"), List.of(ByteSource.of(bytes(""))));
         file.append(List.of(bytes("first")));
         file.append(List.of(bytes("second")));
         file.close();

@@ -9,7 +9,6 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
-import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
@@ -70,7 +69,8 @@ public final class TraceWriter implements NodeProbe, AutoCloseable {
         this.file = file;
         this.out = out;
         lines = new ManyToOneConcurrentArrayQueue<>(bufferedLines);
-        thread = new DaemonThreads("totemic-trace").newThread(this::write);
+        thread = new Thread(this::write, "totemic-trace");
+        thread.setDaemon(true);
     }
 
     /**

@@ -4,7 +4,6 @@
  */
 package io.totemic.log;
 
-import io.totemic.protocol.DaemonThreads;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -41,9 +40,15 @@ public final class LogQueue {
                 IDLE_LIMIT_S,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(LINES_MAX),
-                new DaemonThreads("totemic-log"),
+                LogQueue::newThread,
                 (line, full) -> dropped.incrementAndGet());
         writer.allowCoreThreadTimeOut(true);
+    }
+
+    private static Thread newThread(final Runnable task) {
+        final Thread thread = new Thread(task, "totemic-log");
+        thread.setDaemon(true);
+        return thread;
     }
 
     /** Queues the writing of a line. Never waits. */

@@ -258,8 +258,8 @@ class VoteQuorumActorTest {
                 ((HolderCommand.Submit) holder.receiveMessage()).messages().get(0);
         assertThat(sent.service()).isEqualTo(ServiceId.VOTEQUORUM);
 
-        actor.run(new ServiceEvent.MessagesDelivered(
-                List.of(new DeliveredMessage(ServiceId.VOTEQUORUM, SELF, RING, 7, 0, sent.body()))));
+        actor.run(new ServiceEvent.MessagesDelivered(List.of(new DeliveredMessage(
+                ServiceId.VOTEQUORUM, SELF, RING, 7, 0, sent.body(), 0, sent.body().length, null))));
 
         final QuorumVerdict changed = new QuorumVerdict(QuorumVerdict.State.QUORATE, 3, 2, 2);
         assertThat(operator.receiveMessage()).isEqualTo(new VoteChange.Made(changed));

@@ -287,7 +287,8 @@ final class Attacker {
                         NodeSet.EMPTY,
                         random.nextInt(1000),
                         true,
-                        Capabilities.NONE)
+                        Capabilities.NONE,
+                        0)
                 : new MergeDetect(inTheNameOf, new RingId(inTheNameOf, random.nextInt(1000)));
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[EnvelopeCodec.OVERHEAD + 1000]);
         final EnvelopeCodec codec = protection == null

@@ -24,7 +24,6 @@ import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -676,12 +675,5 @@ public final class ClosedGroups {
                 assembly.restartedMessages(),
                 assembly.brokenChains(),
                 droppedMessages);
-    }
-
-    /** Members on this node, in ascending order. */
-    public List<GroupMember> localMembers() {
-        final List<GroupMember> members = new ArrayList<>();
-        locals.all().forEach(local -> members.add(local.member));
-        return members;
     }
 }

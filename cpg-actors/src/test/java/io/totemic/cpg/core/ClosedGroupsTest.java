@@ -398,7 +398,7 @@ class ClosedGroupsTest {
         assertThat(joined).isBetween(3_900, 4_100);
         assertThat(driver.contribute(RING).length).isLessThanOrEqualTo(ClosedGroups.JOIN_LIST_MAX_BYTES);
 
-        driver.leave(driver.groups.localMembers().get(0));
+        driver.leave(new GroupMember(SELF, 1));
         driver.deliverAll();
         assertThat(driver.groups.refusalOf("g".repeat(120) + 0, 0)).isEmpty();
     }

@@ -148,7 +148,10 @@ final class GroupsDriver implements CpgEffect.Handler {
     }
 
     void deliver(final NodeId sender, final byte[] body) {
-        groups.onMessages(List.of(new DeliveredMessage(ServiceId.CPG, sender, RING, ++seq, 0, body)), nowNs, out);
+        groups.onMessages(
+                List.of(new DeliveredMessage(ServiceId.CPG, sender, RING, ++seq, 0, body, 0, body.length, null)),
+                nowNs,
+                out);
         apply();
     }
 
@@ -234,7 +237,7 @@ final class GroupsDriver implements CpgEffect.Handler {
 
     @Override
     public void submit(final CpgEffect.Submit effect) {
-        submitted.addLast(effect.message().bytes());
+        submitted.addLast(SentBytes.of(effect.message()));
     }
 
     @Override

@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.demo;
 
+import io.totemic.calls.DaemonThreads;
 import io.totemic.daemon.process.JavaProcess;
-import io.totemic.protocol.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

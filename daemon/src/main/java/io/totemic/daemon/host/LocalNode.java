@@ -33,7 +33,7 @@ public final class LocalNode {
     private final HostName host;
     private final Predicate<String> isHere;
 
-    private LocalNode(
+    LocalNode(
             final String configFile, final ClusterConfig config, final HostName host, final Predicate<String> isHere) {
         this.host = host;
         this.configFile = configFile;
@@ -44,11 +44,6 @@ public final class LocalNode {
     /** Checks the network interfaces and the name of this host. */
     public static LocalNode of(final String configFile, final ClusterConfig config) {
         return new LocalNode(configFile, config, HostName.ofThisHost(), HostName::isLocal);
-    }
-
-    /** For tests: {@code isHere} decides which addresses of the nodelist this host has. */
-    public static LocalNode of(final ClusterConfig config, final HostName host, final Predicate<String> isHere) {
-        return new LocalNode("corosync.conf", config, host, isHere);
     }
 
     /**

@@ -5,10 +5,10 @@
 package io.totemic.daemon.keys;
 
 import io.totemic.Keys;
+import io.totemic.calls.DaemonThreads;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.core.KeyChange;

@@ -5,6 +5,7 @@
 package io.totemic.daemon.node;
 
 import io.totemic.TotemicNode;
+import io.totemic.calls.DaemonThreads;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigChange;
 import io.totemic.config.ConfigEdition;
@@ -16,7 +17,6 @@ import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.ipc.ServedConfiguration;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;

@@ -4,8 +4,8 @@
  */
 package io.totemic.daemon.notify;
 
+import io.totemic.calls.DaemonThreads;
 import io.totemic.daemon.notify.core.Report;
-import io.totemic.protocol.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -5,11 +5,11 @@
 package io.totemic.daemon.recorder;
 
 import io.totemic.NodeProbe;
+import io.totemic.calls.DaemonThreads;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
-import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;

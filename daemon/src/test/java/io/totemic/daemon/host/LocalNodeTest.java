@@ -46,18 +46,16 @@ final class LocalNodeTest {
 
     @Test
     void shouldFindTheOnlyNodeOfThisHost() throws StartFailure {
-        assertThat(LocalNode.of(CONFIG, NAMELESS, address -> address.equals("192.0.2.9"))
-                        .found())
+        assertThat(new LocalNode("corosync.conf", CONFIG, NAMELESS, address -> address.equals("192.0.2.9")).found())
                 .isEqualTo(NodeId.of(9));
     }
 
     @Test
     void shouldAskForTheIdWhenNoneOrSeveralAreHere() {
-        assertThatThrownBy(
-                        () -> LocalNode.of(CONFIG, NAMELESS, address -> false).found())
+        assertThatThrownBy(() -> new LocalNode("corosync.conf", CONFIG, NAMELESS, address -> false).found())
                 .hasMessage("corosync.conf: nodelist has no node with an address or the name of this host, select one"
                         + " with --node-id: 7, 9");
-        assertThatThrownBy(() -> LocalNode.of(CONFIG, NAMELESS, address -> true).found())
+        assertThatThrownBy(() -> new LocalNode("corosync.conf", CONFIG, NAMELESS, address -> true).found())
                 .hasMessage("corosync.conf: nodelist has several nodes with an address of this host, select one with"
                         + " --node-id: 7 (192.0.2.7), 9 (192.0.2.9)");
     }
@@ -67,8 +65,11 @@ final class LocalNodeTest {
         final AtomicInteger looks = new AtomicInteger();
         final List<String> received = new ArrayList<>();
 
-        final NodeId found = LocalNode.of(
-                        CONFIG, NAMELESS, address -> address.equals("192.0.2.9") && looks.incrementAndGet() > 2)
+        final NodeId found = new LocalNode(
+                        "corosync.conf",
+                        CONFIG,
+                        NAMELESS,
+                        address -> address.equals("192.0.2.9") && looks.incrementAndGet() > 2)
                 .awaited(received::add);
 
         assertThat(found).isEqualTo(NodeId.of(9));
@@ -77,7 +78,7 @@ final class LocalNodeTest {
 
     @Test
     void shouldRefuseAnIdThatIsNotInTheNodelist() {
-        final LocalNode local = LocalNode.of(CONFIG, NAMELESS, address -> true);
+        final LocalNode local = new LocalNode("corosync.conf", CONFIG, NAMELESS, address -> true);
 
         assertThatThrownBy(() -> local.named(8))
                 .isInstanceOf(StartFailure.class)
@@ -104,8 +105,8 @@ final class LocalNodeTest {
     })
     void shouldLetTheNameOfTheHostDecideBeforeItsAddresses(final String host, final String first, final String second)
             throws StartFailure {
-        final LocalNode local =
-                LocalNode.of(swapped(first, second), new HostName(host), address -> address.endsWith(".1"));
+        final LocalNode local = new LocalNode(
+                "corosync.conf", swapped(first, second), new HostName(host), address -> address.endsWith(".1"));
 
         assertThat(local.found()).isEqualTo(NodeId.of(1));
         assertThat(local.mixUps(NodeId.of(1)))
@@ -117,7 +118,7 @@ final class LocalNodeTest {
     @CsvSource({"db.dr.example.com, db, db-dr", "n1, n1, n2", "n1, n1.example.com, n2"})
     void shouldKeepToTheOnlyNodeWhoseAddressesTheHostHas(final String host, final String first, final String second)
             throws StartFailure {
-        assertThat(LocalNode.of(swapped(first, second), new HostName(host), "10.77.0.2"::equals)
+        assertThat(new LocalNode("corosync.conf", swapped(first, second), new HostName(host), "10.77.0.2"::equals)
                         .found())
                 .isEqualTo(NodeId.of(2));
     }
@@ -141,8 +142,7 @@ final class LocalNodeTest {
                 }
                 """);
 
-        assertThat(LocalNode.of(pods, new HostName("totemic-1"), "totemic-0.totemic"::equals)
-                        .found())
+        assertThat(new LocalNode("corosync.conf", pods, new HostName("totemic-1"), "totemic-0.totemic"::equals).found())
                 .isEqualTo(NodeId.of(2));
     }
 
@@ -151,12 +151,10 @@ final class LocalNodeTest {
         final ClusterConfig sites = swapped("db.north", "db.south");
 
         for (final String host : List.of("db", "db.west", "10")) {
-            assertThat(LocalNode.of(sites, new HostName(host), "10.77.0.2"::equals)
-                            .found())
+            assertThat(new LocalNode("corosync.conf", sites, new HostName(host), "10.77.0.2"::equals).found())
                     .isEqualTo(NodeId.of(2));
         }
-        assertThatThrownBy(() -> LocalNode.of(CONFIG, new HostName("192"), address -> false)
-                        .found())
+        assertThatThrownBy(() -> new LocalNode("corosync.conf", CONFIG, new HostName("192"), address -> false).found())
                 .hasMessageContaining("has no node");
     }
 }

@@ -8,12 +8,12 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.totemic.Quorum;
 import io.totemic.Totemic;
+import io.totemic.calls.DaemonThreads;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
-import io.totemic.protocol.DaemonThreads;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.replicated.Place;

@@ -382,7 +382,7 @@ class CommitTokenPaperTest {
 
         assertThat(driver.after(FsmDriver.CONSENSUS_NS))
                 .contains(new MembershipEffect.SendJoin(
-                        new Join(node(2), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE)));
+                        new Join(node(2), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE, 0)));
     }
 
     private static MemberEntry entry(final RingId old, final int aru, final boolean isAllReceived) {

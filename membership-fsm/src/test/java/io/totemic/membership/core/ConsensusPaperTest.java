@@ -41,7 +41,8 @@ class ConsensusPaperTest {
                         new MembershipEffect.Suspend(),
                         new MembershipEffect.StateEntered(
                                 StateName.GATHER, GatherReason.INTERFACE_CHANGE, ring(1, 8), none(), none(), none()),
-                        new MembershipEffect.SendJoin(new Join(node(1), nodes(1), none(), 8, false, Capabilities.NONE)),
+                        new MembershipEffect.SendJoin(
+                                new Join(node(1), nodes(1), none(), 8, false, Capabilities.NONE, 0)),
                         new MembershipEffect.PersistRingSeq(12 + RingSeqReservation.AHEAD));
         assertThatThrownBy(() -> driver.start(7)).isInstanceOf(InvariantViolation.class);
     }
@@ -148,7 +149,7 @@ class ConsensusPaperTest {
         final List<MembershipEffect> effects = driver.after(CONSENSUS_NS);
 
         assertThat(sentJoin(effects))
-                .isEqualTo(new Join(node(1), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE));
+                .isEqualTo(new Join(node(1), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE, 0));
         driver.join(2, nodes(1, 2, 3), nodes(3));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
     }
@@ -175,7 +176,7 @@ class ConsensusPaperTest {
         final List<MembershipEffect> effects = driver.after(TOKEN_NS);
 
         assertThat(sentJoin(effects))
-                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(1), 1, false, Capabilities.NONE));
+                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(1), 1, false, Capabilities.NONE, 0));
     }
 
     /** A node that excludes this one is excluded in return, and the rest of its failed list is ignored. */
@@ -214,7 +215,8 @@ class ConsensusPaperTest {
                         none(),
                         driver.fsm.ringId().seq(),
                         false,
-                        Capabilities.NONE));
+                        Capabilities.NONE,
+                        0));
     }
 
     /**
@@ -282,7 +284,7 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.join(2, nodes(1, 2, 9), nodes(9));
 
-        assertThat(sentJoin(effects)).isEqualTo(new Join(node(1), nodes(1, 2), none(), 1, false, Capabilities.NONE));
+        assertThat(sentJoin(effects)).isEqualTo(new Join(node(1), nodes(1, 2), none(), 1, false, Capabilities.NONE, 0));
         driver.join(2, nodes(1, 2), none());
         assertThat(driver.fsm.ringId()).isEqualTo(ring(1, 5));
     }
@@ -327,7 +329,7 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.failedToReceive(driver.fsm.ringId());
         assertThat(sentJoin(effects))
-                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(2), seq, false, Capabilities.NONE));
+                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(2), seq, false, Capabilities.NONE, 0));
         assertThat(driver.join(2, nodes(1, 2, 3), nodes(2))).isEmpty();
         assertThat(driver.join(1, nodes(1, 2, 3), nodes(2))).isEmpty();
         final List<MembershipEffect> agreed = driver.join(3, nodes(1, 2, 3), nodes(2));
@@ -432,7 +434,8 @@ class ConsensusPaperTest {
                                 nodes(1),
                                 driver.fsm.ringId().seq(),
                                 true,
-                                Capabilities.NONE)));
+                                Capabilities.NONE,
+                                0)));
         assertThat(driver.leave()).isEmpty();
         assertThat(driver.fsm.nextDeadlineNs()).isEqualTo(Deadlines.NONE);
     }

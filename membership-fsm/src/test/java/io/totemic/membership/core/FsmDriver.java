@@ -109,12 +109,12 @@ final class FsmDriver {
 
     List<MembershipEffect> join(final int from, final NodeSet proc, final NodeSet failed, final long ringSeq) {
         return effectsOf(effects ->
-                fsm.onJoin(new Join(node(from), proc, failed, ringSeq, false, Capabilities.NONE), nowNs, effects));
+                fsm.onJoin(new Join(node(from), proc, failed, ringSeq, false, Capabilities.NONE, 0), nowNs, effects));
     }
 
     List<MembershipEffect> leaveOf(final int from, final NodeSet proc, final NodeSet failed) {
         return effectsOf(effects -> fsm.onJoin(
-                new Join(node(from), proc, failed, fsm.ringId().seq(), true, Capabilities.NONE), nowNs, effects));
+                new Join(node(from), proc, failed, fsm.ringId().seq(), true, Capabilities.NONE, 0), nowNs, effects));
     }
 
     List<MembershipEffect> foreignMessage(final int from, final RingId ring) {

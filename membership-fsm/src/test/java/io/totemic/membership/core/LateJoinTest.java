@@ -52,7 +52,7 @@ final class LateJoinTest {
     }
 
     private void joinAfter(final long ns) {
-        final Join join = new Join(node(1), ALL, none(), fsm.ringId().seq(), false, Capabilities.OWN);
+        final Join join = new Join(node(1), ALL, none(), fsm.ringId().seq(), false, Capabilities.OWN, 0);
         fsm.onJoin(join, LOST_NS + ns, new Effects<>());
     }
 

@@ -36,9 +36,9 @@ class RingCapabilitiesTest {
         final List<MembershipEffect> atLeave = driver.leave();
 
         assertThat(atStart)
-                .contains(new MembershipEffect.SendJoin(new Join(node(1), nodes(1), none(), 1, false, LATER)));
+                .contains(new MembershipEffect.SendJoin(new Join(node(1), nodes(1), none(), 1, false, LATER, 0)));
         assertThat(atLeave)
-                .contains(new MembershipEffect.SendJoin(new Join(node(1), none(), nodes(1), 1, true, LATER)));
+                .contains(new MembershipEffect.SendJoin(new Join(node(1), none(), nodes(1), 1, true, LATER, 0)));
     }
 
     /**

@@ -38,18 +38,12 @@ final class Appendix {
     }
 
     /**
-     * Writes the capabilities of a frame that has no other field here.
+     * Writes the capabilities of a frame, and the edition of the nodelist unless that is 0.
      *
      * @param frame offset of the frame
      * @param at offset of the end of its fields
      * @return offset of the end of the frame
      */
-    static int putCapabilities(
-            final Capabilities capabilities, final MutableDirectBuffer buffer, final int frame, final int at) {
-        return put(capabilities, 0, buffer, frame, at);
-    }
-
-    /** The same, with the edition of the nodelist. */
     static int put(
             final Capabilities capabilities,
             final long nodelist,

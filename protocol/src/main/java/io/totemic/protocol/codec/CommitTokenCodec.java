@@ -48,7 +48,7 @@ final class CommitTokenCodec {
             }
             at += COMMIT_ENTRY_LENGTH;
         }
-        return Appendix.putCapabilities(token.capabilities(), buffer, offset, at) - offset;
+        return Appendix.put(token.capabilities(), 0, buffer, offset, at) - offset;
     }
 
     static FrameFault check(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {

@@ -59,7 +59,12 @@ final class JoinCodec {
         if (sender == 0 || (isLeave && (failed == 0 || buffer.getInt(offset + end - 4, order) != sender))) {
             return FrameFault.RANGE;
         }
-        for (int at = offset + JOIN_LISTS_OFFSET; at < offset + end; at += 4) {
+        return checkNodes(buffer, offset + JOIN_LISTS_OFFSET, offset + end);
+    }
+
+    /** Refuses the id 0 among the node ids between these offsets. */
+    static FrameFault checkNodes(final DirectBuffer buffer, final int from, final int to) {
+        for (int at = from; at < to; at += 4) {
             if (buffer.getInt(at) == 0) {
                 return FrameFault.RANGE;
             }

@@ -73,12 +73,7 @@ final class MergeDetectCodec {
         if (length < end || !Appendix.isSane(buffer, offset + end, length - end, order)) {
             return FrameFault.LENGTH;
         }
-        for (int at = offset + HEARING_LISTS_OFFSET; at < offset + end; at += 4) {
-            if (buffer.getInt(at) == 0) {
-                return FrameFault.RANGE;
-            }
-        }
-        return null;
+        return JoinCodec.checkNodes(buffer, offset + HEARING_LISTS_OFFSET, offset + end);
     }
 
     static MergeDetect decode(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {

@@ -126,8 +126,6 @@ final class NodelistCodec {
     }
 
     private static String text(final DirectBuffer buffer, final int at) {
-        final byte[] bytes = new byte[textBytes(buffer, at)];
-        buffer.getBytes(at + 1, bytes);
-        return new String(bytes, StandardCharsets.UTF_8);
+        return buffer.getStringWithoutLengthUtf8(at + 1, textBytes(buffer, at));
     }
 }

@@ -95,12 +95,7 @@ final class PulseCodec {
         if (length < end || !Appendix.isSane(buffer, offset + end, length - end, order)) {
             return FrameFault.LENGTH;
         }
-        for (int at = LISTS_OFFSET; at < nodesEnd; at += Integer.BYTES) {
-            if (buffer.getInt(offset + at) == 0) {
-                return FrameFault.RANGE;
-            }
-        }
-        return null;
+        return JoinCodec.checkNodes(buffer, offset + LISTS_OFFSET, offset + nodesEnd);
     }
 
     static Pulse decode(final DirectBuffer buffer, final int offset, final ByteOrder order) {

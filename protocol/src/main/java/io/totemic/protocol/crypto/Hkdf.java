@@ -6,7 +6,6 @@ package io.totemic.protocol.crypto;
 
 import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
-import javax.crypto.ShortBufferException;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -42,14 +41,12 @@ final class Hkdf {
             throw new IllegalArgumentException("output is " + output.length + " bytes, must be 0.." + MAX_OUTPUT_BYTES);
         }
         use(pseudorandomKey);
-        final byte[] block = new byte[HASH_BYTES];
+        byte[] block = {};
         for (int at = 0; at < output.length; at += HASH_BYTES) {
-            if (at > 0) {
-                mac.update(block);
-            }
+            mac.update(block);
             mac.update(purpose);
             mac.update((byte) (at / HASH_BYTES + 1));
-            finish(block);
+            block = mac.doFinal();
             System.arraycopy(block, 0, output, at, Math.min(HASH_BYTES, output.length - at));
         }
     }
@@ -59,14 +56,6 @@ final class Hkdf {
             mac.init(new SecretKeySpec(key, ALGORITHM));
         } catch (final GeneralSecurityException refused) {
             throw new IllegalStateException(ALGORITHM + " refuses a key of " + key.length + " bytes", refused);
-        }
-    }
-
-    private void finish(final byte[] block) {
-        try {
-            mac.doFinal(block, 0);
-        } catch (final ShortBufferException tooShort) {
-            throw new IllegalStateException(ALGORITHM + " does not fit " + HASH_BYTES + " bytes", tooShort);
         }
     }
 }

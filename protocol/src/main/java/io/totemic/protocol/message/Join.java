@@ -29,16 +29,4 @@ public record Join(
         boolean isLeave,
         Capabilities capabilities,
         long nodelist)
-        implements TotemMessage {
-
-    /** Creates a JOIN of a node with the first edition of the nodelist. */
-    public Join(
-            final NodeId sender,
-            final NodeSet procList,
-            final NodeSet failedList,
-            final long ringSeq,
-            final boolean isLeave,
-            final Capabilities capabilities) {
-        this(sender, procList, failedList, ringSeq, isLeave, capabilities, 0);
-    }
-}
+        implements TotemMessage {}

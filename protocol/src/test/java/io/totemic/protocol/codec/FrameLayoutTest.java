@@ -113,7 +113,8 @@ class FrameLayoutTest {
                                 NodeSet.of(NODE_1),
                                 RING.seq(),
                                 false,
-                                Capabilities.NONE),
+                                Capabilities.NONE,
+                                0),
                         """
                         70c0 03 03 00 02000000 00000000
                         02000000 | 03000000 | 01000000 | 0e0d0c0b0a000000
@@ -128,7 +129,7 @@ class FrameLayoutTest {
                         """),
                 frame(
                         "JOIN with capabilities below 32",
-                        new Join(NODE_2, NodeSet.of(NODE_2), NodeSet.EMPTY, 5, false, new Capabilities(0x0102_0304)),
+                        new Join(NODE_2, NodeSet.of(NODE_2), NodeSet.EMPTY, 5, false, new Capabilities(0x0102_0304), 0),
                         """
                         70c0 03 03 00 02000000 04030201
                         02000000 | 01000000 | 00000000 | 0500000000000000
@@ -147,7 +148,8 @@ class FrameLayoutTest {
                                 NodeSet.EMPTY,
                                 5,
                                 false,
-                                new Capabilities(0x8102_0304_8000_0001L)),
+                                new Capabilities(0x8102_0304_8000_0001L),
+                                0),
                         """
                         70c0 03 03 00 02000000 01000080
                         02000000 | 01000000 | 00000000 | 0500000000000000
@@ -162,7 +164,14 @@ class FrameLayoutTest {
                         """),
                 frame(
                         "LEAVE: node id 0, the leaver last",
-                        new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1, HIGH_NODE), 5, true, Capabilities.NONE),
+                        new Join(
+                                NODE_1,
+                                NodeSet.of(NODE_2),
+                                NodeSet.of(NODE_1, HIGH_NODE),
+                                5,
+                                true,
+                                Capabilities.NONE,
+                                0),
                         """
                         70c0 03 03 00 00000000 00000000
                         01000000 | 01000000 | 02000000 | 0500000000000000
@@ -271,7 +280,7 @@ class FrameLayoutTest {
     void shouldWriteListsOfAsManyNodesAsARingMayHave() {
         final NodeSet all = NodeSet.copyOf(
                 IntStream.rangeClosed(1, 384).mapToObj(NodeId::new).toList());
-        final byte[] join = Frames.encode(new Join(NODE_1, all, all, 1, false, Capabilities.NONE));
+        final byte[] join = Frames.encode(new Join(NODE_1, all, all, 1, false, Capabilities.NONE, 0));
         final byte[] commit = Frames.encode(CommitToken.create(NODE_1, 5, all));
         final int highCapabilitiesBytes = 6;
 

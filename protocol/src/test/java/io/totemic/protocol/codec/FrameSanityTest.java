@@ -32,9 +32,9 @@ class FrameSanityTest {
             OrfToken.draft(NODE_1, RING).retransmitRequests(1, 2).build();
     private static final RegularMessage MESSAGE =
             new RegularMessage(NODE_1, 1, 0, RING, false, false, new byte[] {1, 2, 3});
-    private static final Join JOIN = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE);
+    private static final Join JOIN = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE, 0);
     private static final Join LEAVE =
-            new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.NONE);
+            new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.NONE, 0);
     private static final CommitToken COMMIT_TOKEN = CommitToken.create(NODE_1, 9, BOTH);
 
     @Test

@@ -47,8 +47,8 @@ class LaterBuildsTest {
 
     static Stream<TotemMessage> extensible() {
         return Stream.of(
-                new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.OWN),
-                new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.OWN),
+                new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.OWN, 0),
+                new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.OWN, 0),
                 new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), Capabilities.OWN),
                 new MergeDetect(NODE_1, RING, new Hearing(BOTH, BOTH, null, false)),
                 new Nodelist(NODE_1, 3, 5, List.of(new Nodelist.Entry(NODE_2, "10.0.0.2", "")), ClusterId.NONE));
@@ -68,7 +68,7 @@ class LaterBuildsTest {
 
     @Test
     void shouldReadTheCapabilitiesBeforeWhatItDoesNotKnow() {
-        final Join join = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, LATER);
+        final Join join = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, LATER, 0);
         final byte[] frame = Frames.encode(join);
         final byte[] longer = Arrays.copyOf(frame, frame.length + 3);
         Arrays.fill(longer, frame.length, longer.length, (byte) 0xEE);
@@ -140,7 +140,7 @@ class LaterBuildsTest {
     @Test
     void shouldAddNoByteForCapabilitiesBelow32() {
         final Capabilities low = new Capabilities(0xFFFF_FFFFL);
-        assertThat(Frames.encode(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, low)))
+        assertThat(Frames.encode(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, low, 0)))
                 .hasSize(FrameLayout.JOIN_LISTS_OFFSET + 2 * Integer.BYTES);
         assertThat(Frames.encode(new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), low)))
                 .hasSize(FrameLayout.COMMIT_LISTS_OFFSET + 2 * (Integer.BYTES + FrameLayout.COMMIT_ENTRY_LENGTH));

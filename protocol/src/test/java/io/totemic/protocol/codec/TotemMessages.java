@@ -116,13 +116,13 @@ final class TotemMessages {
     static Arbitrary<Join> joins() {
         return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
                 .as((sender, proc, failed, ringSeq, capabilities) ->
-                        new Join(sender, proc, failed, ringSeq, false, capabilities));
+                        new Join(sender, proc, failed, ringSeq, false, capabilities, 0));
     }
 
     static Arbitrary<Join> leaves() {
         return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
                 .as((sender, proc, failed, ringSeq, capabilities) ->
-                        new Join(sender, proc.minus(sender), failed.plus(sender), ringSeq, true, capabilities));
+                        new Join(sender, proc.minus(sender), failed.plus(sender), ringSeq, true, capabilities, 0));
     }
 
     static Arbitrary<Beacon> beacons() {

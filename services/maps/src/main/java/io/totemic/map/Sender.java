@@ -17,26 +17,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Turns the writes of this node into requests to its replica. Part of the actor. */
-final class Sender {
-    private final ReplicaClient<MapState, MapCommand, MapResult> replica;
-    private final Supplier<Role> role;
-    private final MapLimit limit;
-    private final RememberedEntries<?, ?> remembered;
-    private final boolean hasSpellings;
-
-    Sender(
-            final ReplicaClient<MapState, MapCommand, MapResult> replica,
-            final Supplier<Role> role,
-            final MapLimit limit,
-            final RememberedEntries<?, ?> remembered,
-            final boolean hasSpellings) {
-        this.replica = replica;
-
-        this.role = role;
-        this.limit = limit;
-        this.remembered = remembered;
-        this.hasSpellings = hasSpellings;
-    }
+record Sender(
+        ReplicaClient<MapState, MapCommand, MapResult> replica,
+        Supplier<Role> role,
+        MapLimit limit,
+        RememberedEntries<?, ?> remembered,
+        boolean hasSpellings) {
 
     /**
      * Has a write made. Returns what ends its patience.

@@ -26,29 +26,13 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *
  * <p>Source: {@code docs/decisions/0079-leased-reads.md}.
  */
-final class LeasedReads<S, C, R> {
-
-    private final ActorRef<Command<S, C, R>> self;
-    private final TimerScheduler<Command<S, C, R>> timers;
-    private final ByteGroup group;
-    private final QuorumLease lease;
-    private final Replica core;
-    private final Admission<S, C, R> admission;
-
-    LeasedReads(
-            final ActorRef<Command<S, C, R>> self,
-            final TimerScheduler<Command<S, C, R>> timers,
-            final ByteGroup group,
-            final QuorumLease lease,
-            final Replica core,
-            final Admission<S, C, R> admission) {
-        this.self = self;
-        this.timers = timers;
-        this.group = group;
-        this.lease = lease;
-        this.core = core;
-        this.admission = admission;
-    }
+record LeasedReads<S, C, R>(
+        ActorRef<Command<S, C, R>> self,
+        TimerScheduler<Command<S, C, R>> timers,
+        ByteGroup group,
+        QuorumLease lease,
+        Replica core,
+        Admission<S, C, R> admission) {
 
     void read(final CallRead<S, C, R> call) {
         if (!call.isOrdered() && core.allowsLeasedReads() && !admission.isRefusing()) {

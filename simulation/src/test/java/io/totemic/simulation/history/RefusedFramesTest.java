@@ -94,7 +94,7 @@ final class RefusedFramesTest {
     @Test
     void shouldRefuseListsThatDoNotFitTheirFrame() {
         final byte[] token = bytes(CommitToken.create(NODE_1, 9, BOTH));
-        final byte[] join = bytes(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE));
+        final byte[] join = bytes(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE, 0));
         final byte[] forged = join.clone();
         ByteBuffer.wrap(forged)
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -114,13 +114,13 @@ final class RefusedFramesTest {
         final MembershipFsm fsm = started();
 
         fsm.onJoin(
-                new Join(OUTSIDE, NodeSet.of(NODE_1, OUTSIDE), NodeSet.EMPTY, 100, false, Capabilities.NONE),
+                new Join(OUTSIDE, NodeSet.of(NODE_1, OUTSIDE), NodeSet.EMPTY, 100, false, Capabilities.NONE, 0),
                 0,
                 effects);
         fsm.onForeignMessage(OUTSIDE, new RingId(OUTSIDE, 100), 0, effects);
         assertThat(effects.isEmpty()).as("nothing came of it").isTrue();
 
-        fsm.onJoin(new Join(NODE_2, BOTH.plus(OUTSIDE), NodeSet.EMPTY, 5, false, Capabilities.NONE), 0, effects);
+        fsm.onJoin(new Join(NODE_2, BOTH.plus(OUTSIDE), NodeSet.EMPTY, 5, false, Capabilities.NONE, 0), 0, effects);
         assertThat(effects.asList())
                 .filteredOn(MembershipEffect.SendJoin.class::isInstance)
                 .isNotEmpty()
@@ -136,7 +136,7 @@ final class RefusedFramesTest {
     @Test
     void shouldNotCommitToARingWithANodeThatIsNotInTheNodelist() {
         final MembershipFsm fsm = started();
-        fsm.onJoin(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE), 0, effects);
+        fsm.onJoin(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE, 0), 0, effects);
 
         fsm.onCommitToken(CommitToken.create(NODE_1, 9, BOTH.plus(OUTSIDE)), 0, effects);
 

@@ -35,17 +35,6 @@ public record DeliveredMessage(
         int length,
         MessagePieces pieces) {
 
-    /** A message whose body has an array of its own. */
-    public DeliveredMessage(
-            final ServiceId service,
-            final NodeId sender,
-            final RingId ringId,
-            final int seq,
-            final int index,
-            final byte[] body) {
-        this(service, sender, ringId, seq, index, body, 0, body.length, null);
-    }
-
     /** A copy of the body. */
     public byte[] body() {
         return bodyFrom(0);

@@ -6,7 +6,6 @@ package io.totemic.totem.core;
 
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.TokenHint;
-import java.util.Arrays;
 
 /**
  * A message to be sent in the total order.
@@ -44,13 +43,6 @@ public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] hea
     /** Length of what is delivered, header and body, in bytes. */
     public int lengthBytes() {
         return header.length + body.length;
-    }
-
-    /** A copy of what is delivered: header and body. */
-    public byte[] bytes() {
-        final byte[] bytes = Arrays.copyOf(header, lengthBytes());
-        System.arraycopy(body, 0, bytes, header.length, body.length);
-        return bytes;
     }
 
     boolean isSafe() {

@@ -44,9 +44,4 @@ public final class FrameCounters {
         faults.forEach((fault, count) -> counts.put(fault, count.get()));
         return counts;
     }
-
-    /** All faults together. */
-    public long total() {
-        return faults.values().stream().mapToLong(AtomicLong::get).sum();
-    }
 }

@@ -242,7 +242,10 @@ class RekeyingActorTest {
                     CONFIGURATION.ringId(),
                     1,
                     0,
-                    submit.messages().get(0).body()))));
+                    submit.messages().get(0).body(),
+                    0,
+                    submit.messages().get(0).body().length,
+                    null))));
         }
     }
 }

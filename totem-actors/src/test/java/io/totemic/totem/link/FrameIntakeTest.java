@@ -199,8 +199,8 @@ class FrameIntakeTest {
         two.publisher.broadcastJoin(join(TWO));
         deliver(100);
         assertThat(one.taken).containsExactly(join(TWO));
-        assertThat(two.counters.total()).isEqualTo(1);
-        assertThat(one.counters.total()).isZero();
+        assertThat(faultsIn(two.counters)).isEqualTo(1);
+        assertThat(faultsIn(one.counters)).isZero();
     }
 
     @Test
@@ -212,12 +212,12 @@ class FrameIntakeTest {
         one.publisher.broadcastMergeDetect(new MergeDetect(ONE, RING));
         deliver(100);
         final int taken = two.taken.size();
-        final long dropped = two.counters.total();
+        final long dropped = faultsIn(two.counters);
 
         replayAll(two);
 
         assertThat(two.taken).hasSize(taken);
-        assertThat(two.counters.total()).isEqualTo(dropped + recorded.size());
+        assertThat(faultsIn(two.counters)).isEqualTo(dropped + recorded.size());
         assertThat(two.dropped(FrameFault.REPLAY)).isPositive();
     }
 
@@ -301,7 +301,7 @@ class FrameIntakeTest {
         assertThat(two.taken).isEmpty();
         assertThat(one.dropped(FrameFault.ENVELOPE_KEY)).isEqualTo(1);
         assertThat(two.dropped(FrameFault.ENVELOPE_KEY)).isEqualTo(1);
-        assertThat(one.counters.total()).isEqualTo(1);
+        assertThat(faultsIn(one.counters)).isEqualTo(1);
     }
 
     @Test
@@ -329,7 +329,7 @@ class FrameIntakeTest {
         replayAll(two);
 
         assertThat(two.taken).containsExactly(join(ONE), join(ONE));
-        assertThat(two.counters.total()).isZero();
+        assertThat(faultsIn(two.counters)).isZero();
     }
 
     /** A member has the key, but must not use the names of other members. */
@@ -342,7 +342,7 @@ class FrameIntakeTest {
 
         one.publisher.broadcastMergeDetect(new MergeDetect(TWO, RING));
         one.publisher.broadcastJoin(join(TWO));
-        one.publisher.broadcastJoin(new Join(TWO, NodeSet.of(TWO), NodeSet.EMPTY, 4, true, Capabilities.NONE));
+        one.publisher.broadcastJoin(new Join(TWO, NodeSet.of(TWO), NodeSet.EMPTY, 4, true, Capabilities.NONE, 0));
         one.publisher.broadcastTokenHoldCancel(new TokenHoldCancel(TWO, RING));
         one.publisher.sendToken(TWO, OrfToken.draft(TWO, RING).build());
         one.publisher.sendCommitToken(TWO, CommitToken.create(TWO, 8, BOTH));
@@ -405,7 +405,7 @@ class FrameIntakeTest {
         deliver(100);
 
         assertThat(two.received).containsEntry(ONE, ahead);
-        assertThat(two.counters.total()).isEqualTo(1);
+        assertThat(faultsIn(two.counters)).isEqualTo(1);
     }
 
     /** An answer of an older format, without keys, is counted and dropped. */
@@ -459,10 +459,14 @@ class FrameIntakeTest {
     }
 
     private static Join join(final NodeId sender) {
-        return new Join(sender, NodeSet.of(sender), NodeSet.EMPTY, 4, false, Capabilities.NONE);
+        return new Join(sender, NodeSet.of(sender), NodeSet.EMPTY, 4, false, Capabilities.NONE, 0);
     }
 
     private static RegularMessage message(final int seq) {
         return new RegularMessage(ONE, seq, seq, RING, false, false, new byte[] {1, 2, 3});
+    }
+
+    private static long faultsIn(final FrameCounters counters) {
+        return counters.snapshot().values().stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -133,7 +133,10 @@ class ReloadActorTest {
                     CONFIGURATION.ringId(),
                     1,
                     0,
-                    submit.messages().get(0).body()))));
+                    submit.messages().get(0).body(),
+                    0,
+                    submit.messages().get(0).body().length,
+                    null))));
         }
     }
 }

@@ -6,23 +6,12 @@ package io.totemic.map.core;
 
 import java.util.Arrays;
 
-/** An encoded key or value, which is compared by its content. */
-public final class Bytes implements Comparable<Bytes> {
-
-    private final byte[] content;
-
-    private Bytes(final byte[] content) {
-        this.content = content;
-    }
+/** An encoded key or value, which is compared by its content. That must not be modified. */
+public record Bytes(byte[] content) implements Comparable<Bytes> {
 
     /** These bytes, which must not be modified any more. */
     public static Bytes of(final byte[] content) {
         return new Bytes(content);
-    }
-
-    /** The bytes, which must not be modified. */
-    public byte[] content() {
-        return content;
     }
 
     /** Number of bytes. */

@@ -83,7 +83,7 @@ public class GroupsBenchmark {
     }
 
     private DeliveredMessage message(final NodeId sender, final byte[] body) {
-        return new DeliveredMessage(ServiceId.CPG, sender, RING, ++seq, 0, body);
+        return new DeliveredMessage(ServiceId.CPG, sender, RING, ++seq, 0, body, 0, body.length, null);
     }
 
     /** Delivers the batch; answers what the member is told. */

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.protocol;
+package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.ThreadFactory;
