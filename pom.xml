@@ -84,8 +84,9 @@
     <!-- The quick tier; see the profiles full and slow. -->
     <excludedGroups>full,slow</excludedGroups>
     <cyclonedx.skip>true</cyclonedx.skip>
-    <!-- Short tests end before the optimising compiler would pay. Modules with long ones set 4. -->
+    <!-- Short tests end before the optimising compiler would pay. Modules with long ones take the second level. -->
     <totemic.compiler.level>1</totemic.compiler.level>
+    <totemic.compiler.level.long>1</totemic.compiler.level.long>
 
     <pekko.version>1.7.0</pekko.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
@@ -285,6 +286,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <compilerId>javac-with-errorprone</compilerId>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-options</arg>
               <arg>-Xdoclint:all,-missing</arg>
@@ -295,16 +297,28 @@
               <!-- else each shape of a concatenation is linked at run time, a tenth of a second of each start -->
               <arg>-XDstringConcat=inline</arg>
               <!-- what a processor generates, as JMH's does, is not ours to mend; @InlineMe would be another dependency for users -->
-              <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NonApiType:OFF -Xep:InlineMeSuggester:OFF -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF -XepExcludedPaths:.*/generated-sources/.*</arg>
+              <arg>-Xep:MissingSummary:OFF</arg>
+              <arg>-Xep:StringSplitter:OFF</arg>
+              <arg>-Xep:NonApiType:OFF</arg>
+              <arg>-Xep:InlineMeSuggester:OFF</arg>
+              <arg>-Xep:ArrayRecordComponent:OFF</arg>
+              <arg>-Xep:AnnotateFormatMethod:OFF</arg>
+              <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
+          <dependencies>
+            <!-- Apache-2.0. As a plugin of javac, Error Prone would be loaded and warmed up anew for each module. -->
+            <dependency>
+              <groupId>org.codehaus.plexus</groupId>
+              <artifactId>plexus-compiler-javac-errorprone</artifactId>
+              <version>2.15.0</version>
+            </dependency>
+            <dependency>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${errorprone.version}</version>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -420,6 +434,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <compilerId>javac</compilerId>
               <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
             </configuration>
           </plugin>
@@ -431,6 +446,7 @@
       <id>full</id>
       <properties>
         <groups>full</groups>
+        <totemic.compiler.level.long>4</totemic.compiler.level.long>
         <excludedGroups>slow</excludedGroups>
         <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
@@ -440,6 +456,7 @@
       <id>slow</id>
       <properties>
         <groups>slow</groups>
+        <totemic.compiler.level.long>4</totemic.compiler.level.long>
         <excludedGroups/>
       </properties>
     </profile>

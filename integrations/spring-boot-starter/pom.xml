@@ -57,7 +57,7 @@
         <configuration>
           <parameters>true</parameters>
           <!-- Writes the metadata by which editors complete application.yml. -->
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>

@@ -24,6 +24,7 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTPS and the permission to change something, on real ports. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 final class AccessTest {
 
     private static final String TOKEN = "0123456789abcdef+/==";

@@ -14,8 +14,11 @@ import io.totemic.simulation.schedule.FaultProfile;
 import io.totemic.simulation.schedule.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
+@Tag("virtual")
 final class SimulatorTest {
 
     private static final SimulationOptions SHORT = new SimulationOptions(3, 1_000_000_000L, FaultProfile.CALM);

@@ -35,6 +35,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two encrypted nodes over real sockets. All frames that node 2 receives, also before a restart, are replayed to it
  * again and again, unchanged and damaged. It must accept none of them, and the ring must remain.
  */
+@Tag("full")
 final class ReplayedFramesTest {
 
     private static final NodeId ONE = NodeId.of(1);

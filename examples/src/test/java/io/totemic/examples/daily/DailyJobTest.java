@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
+@Tag("virtual")
 final class DailyJobTest {
 
     private static final LocalDate MONDAY = LocalDate.of(2027, 1, 4);

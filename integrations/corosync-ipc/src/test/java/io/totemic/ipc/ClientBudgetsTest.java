@@ -42,6 +42,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A single node with a budget of 8 MiB, and clients that want more. */
 @Timeout(120)
+@Tag("full")
 final class ClientBudgetsTest {
 
     private static final String PREFIX = "budget-" + ProcessHandle.current().pid() + "-";

@@ -16,12 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Owners of a lease on one real node. */
+@Tag("full")
 final class TotemicLeaseTest {
 
     private static final Config ONE_NODE =

@@ -22,11 +22,13 @@ import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Attempts of ShedLock on one real node, whose replicas are held up for a given time. */
 @Timeout(60)
+@Tag("full")
 final class LateGrantTest {
 
     private static final Duration AT_LEAST = Duration.ofSeconds(2);

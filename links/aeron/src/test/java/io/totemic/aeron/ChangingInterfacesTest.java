@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** The interface of a running node changes. The scenario {@code interfaces} does the same to real ones. */
 @Timeout(60)
+@Tag("full")
 final class ChangingInterfacesTest {
 
     private static final int PORT = 35471;

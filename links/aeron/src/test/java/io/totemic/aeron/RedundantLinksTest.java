@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two nodes with two links over real sockets. Each knows the other by the addresses of a relay. */
 @Timeout(60)
+@Tag("full")
 final class RedundantLinksTest {
     private static final int PORT = 35471;
     private static final int FRAME_BYTES = 64;

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Data in segments, between sockets on the loopback interface. */
+@Tag("full")
 final class SegmentationOffloadTest {
 
     private static final int SEGMENT = 1472;

@@ -14,9 +14,12 @@ import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that are suspended, as under SIGSTOP, on a starved host, or during a full garbage collection. */
+@Tag("full")
+@Tag("virtual")
 final class PauseTest {
 
     private static final NodeSet ALL = nodes(1, 2, 3);

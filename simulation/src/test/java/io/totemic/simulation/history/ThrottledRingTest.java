@@ -24,8 +24,11 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** A ring that is throttled for slow members: what it does nevertheless, and how soon it continues. */
+@Tag("full")
+@Tag("virtual")
 final class ThrottledRingTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);

@@ -32,6 +32,8 @@ final class ServiceProtocolsTest {
         singleton  | ClusterSingleton$Command       | SingletonActor
         members    | Members$Command                | MembersActor
         discovery  | DiscoveryActor$Command         | DiscoveryActor
+        supervision | SupervisedActor$Command       | SupervisedActor
+        node       | MemberAdapter$Command          | MemberAdapter
         node       | ViewCollector$Part             | ViewCollector
         ipc        | ListenerActor$Command          | ListenerActor
         ipc        | ToolActor$Command              | ToolActor

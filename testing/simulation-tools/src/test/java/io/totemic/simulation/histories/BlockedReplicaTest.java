@@ -20,12 +20,15 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The replicas of one node handle no messages, while the node stays on the ring. */
+@Tag("full")
+@Tag("virtual")
 final class BlockedReplicaTest {
     private static final Duration GAP_MAX = Duration.ofSeconds(3);
     private static final Duration A_WHILE = Duration.ofSeconds(5);

@@ -36,9 +36,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reused hosts, wrong volumes, damaged files and changing nodes, step by step. {@link Tenants} check throughout. */
+@Tag("full")
+@Tag("virtual")
 final class PeopleTest {
     private static final Duration A_WHILE = Duration.ofSeconds(4);
     private static final Duration LIMIT = Duration.ofSeconds(30);
