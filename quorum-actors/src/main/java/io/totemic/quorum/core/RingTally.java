@@ -58,6 +58,7 @@ public final class RingTally {
     private long storagePatienceNs = NEVER;
     private int trackedVotes;
     private QuorumStatus status;
+    private long droppedMessages;
 
     /**
      * Creates the service before the first configuration: no votes have been counted, and the decision is pending
@@ -188,6 +189,7 @@ public final class RingTally {
         for (final SaidMessage said : messages) {
             final QuorumMessage message = QuorumCodec.decode(said.sender(), said.body());
             if (message == null || message instanceof TallyState || !isSynchronised || !settings.hasProvider()) {
+                droppedMessages++;
                 refuse(said.sender(), message, "the configuration changed before the request was ordered", out);
             } else if (message instanceof QuorumMessage.Reconfigure change) {
                 onReconfigure(said.sender(), change, out);
@@ -426,6 +428,8 @@ public final class RingTally {
         if (deviceReports != null && deviceReports.onDelivered(sender, report)) {
             rosters.onMessage(
                     sender, new QuorumMessage.DeviceReport(report.ringSeq(), report.flags(), dueDeviceVotes()), out);
+        } else {
+            droppedMessages++;
         }
     }
 
@@ -577,5 +581,10 @@ public final class RingTally {
     /** The status as last published. */
     public QuorumStatus status() {
         return status;
+    }
+
+    /** Number of messages that were invalid or arrived while no votes are counted. */
+    public long droppedMessages() {
+        return droppedMessages;
     }
 }
