@@ -84,9 +84,8 @@
     <!-- The quick tier; see the profiles full and slow. -->
     <excludedGroups>full,slow</excludedGroups>
     <cyclonedx.skip>true</cyclonedx.skip>
-    <!-- Short tests end before the optimising compiler would pay. Modules with long ones take the second level. -->
+    <!-- Short tests end before the optimising compiler would pay. Modules with long ones set 4. -->
     <totemic.compiler.level>1</totemic.compiler.level>
-    <totemic.compiler.level.long>1</totemic.compiler.level.long>
 
     <pekko.version>1.7.0</pekko.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
@@ -134,6 +133,8 @@
          about Pekko's use of sun.misc.Unsafe; JDK 17 ignores them. -->
     <totemic.jvm.flags>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</totemic.jvm.flags>
     <totemic.test.heap>1g</totemic.test.heap>
+    <!-- Fewer page faults. Not for the other tiers, which measure memory. -->
+    <totemic.test.pages>-XX:+UseTransparentHugePages</totemic.test.pages>
   </properties>
 
   <dependencyManagement>
@@ -327,8 +328,7 @@
           <configuration>
             <argLine>
               ${totemic.jvm.flags} -Xmx${totemic.test.heap} -XX:+UseSerialGC
-              -XX:TieredStopAtLevel=${totemic.compiler.level}
-            </argLine>
+              -XX:TieredStopAtLevel=${totemic.compiler.level} ${totemic.test.pages}</argLine>
             <includes>
               <include>**/*Test.*</include>
               <include>**/*Spec.*</include>
@@ -446,7 +446,7 @@
       <id>full</id>
       <properties>
         <groups>full</groups>
-        <totemic.compiler.level.long>4</totemic.compiler.level.long>
+        <totemic.test.pages/>
         <excludedGroups>slow</excludedGroups>
         <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
@@ -456,7 +456,7 @@
       <id>slow</id>
       <properties>
         <groups>slow</groups>
-        <totemic.compiler.level.long>4</totemic.compiler.level.long>
+        <totemic.test.pages/>
         <excludedGroups/>
       </properties>
     </profile>

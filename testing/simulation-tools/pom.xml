@@ -15,7 +15,7 @@
   <properties>
     <module.name>io.totemic.simulation.tools</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <totemic.compiler.level>${totemic.compiler.level.long}</totemic.compiler.level>
+    <totemic.compiler.level>4</totemic.compiler.level>
   </properties>
 
   <dependencies>

@@ -19,6 +19,7 @@ import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What members send and receive: answers, configurations, and members that do not keep up. */
@@ -89,6 +90,8 @@ class ClosedGroupsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseMoreMembershipsOfAProcessThanItCanTellApart() {
         for (int i = 0; i < GroupMember.MEMBERSHIPS_OF_PROCESS_MAX; i++) {
             assertThat(driver.groups.refusalOf("g", 4711)).isEmpty();

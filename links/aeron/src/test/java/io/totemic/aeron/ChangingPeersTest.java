@@ -20,11 +20,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Links whose nodelist changes while they carry frames. */
 @Timeout(60)
+@Tag("full")
 final class ChangingPeersTest {
 
     private static final int WINDOW = 256 * 1024;

@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("full")
 final class WillKeeperTest {
 
     private final LastWill will = LastWill.draw(NodeId.of(10), new Random(1)::nextLong);

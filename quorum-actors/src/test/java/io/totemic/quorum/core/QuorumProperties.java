@@ -18,8 +18,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** Splits and merges a cluster repeatedly: two parts must never be quorate at the same time. */
+@Tag("full")
+@Tag("virtual")
 class QuorumProperties {
 
     private static final int NODES = 7;

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A single node sends, each message when the previous one was delivered. See decision 0014. */
+@Tag("full")
+@Tag("virtual")
 final class LoneSenderTest {
 
     private static final Duration END = at(8_000);

@@ -14,9 +14,12 @@ import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Schedule;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Recoveries that bring more old frames than a queue has slots. */
+@Tag("full")
+@Tag("virtual")
 final class LongExchangeTest {
 
     private static final int QUEUE_SLOTS = 16_384;

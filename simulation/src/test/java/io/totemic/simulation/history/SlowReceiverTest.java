@@ -21,8 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 
 /** A node that receives more slowly than the others send slows down the ring and is named, but blocks nothing. */
+@Tag("full")
+@Tag("virtual")
 final class SlowReceiverTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);

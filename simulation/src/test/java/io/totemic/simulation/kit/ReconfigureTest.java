@@ -14,8 +14,11 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.junit.SimulatedTest;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes that change while they run. */
+@Tag("full")
+@Tag("virtual")
 final class ReconfigureTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);

@@ -31,9 +31,12 @@ import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 
 /** Groups as streams, on simulated nodes. */
 @SuppressWarnings("FutureReturnValueIgnored") // streams of the simulation end with their node
+@Tag("full")
+@Tag("virtual")
 final class GroupStreamsTest {
 
     record Parcel(int value, byte[] ballast) {}

@@ -14,6 +14,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class TableStateTest {
@@ -109,6 +110,8 @@ final class TableStateTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldRefuseMoreThanCanBeSent() {
         begin();
         final String key = "k".repeat(1_000);

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ExploreCommandTest {
@@ -138,6 +139,7 @@ final class ExploreCommandTest {
 
     /** Its seeds differ each time, so it must end properly whatever they find. */
     @Test
+    @Tag("full")
     void shouldRunRealSeedsOnSeveralThreads() {
         final int status = execute("--time", "1s", "--jobs", "2", "--only", "leased-reads,faults:calm");
 

@@ -27,8 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** All states of a cluster share the budget of its smallest node. Maps are durable with even seeds. */
+@Tag("full")
+@Tag("virtual")
 final class BudgetTest {
     private static final long BUDGET = 1024 * 1024;
     private static final byte[] VALUE = new byte[10_000];

@@ -28,8 +28,11 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 @SuppressWarnings("deprecation") // the single lock must keep working
+@Tag("full")
+@Tag("virtual")
 final class DistributedLockTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);

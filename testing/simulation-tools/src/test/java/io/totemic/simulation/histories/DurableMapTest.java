@@ -28,8 +28,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** A durable map, as its users and operators meet it. */
+@Tag("full")
+@Tag("virtual")
 final class DurableMapTest {
 
     private static final MapSettings<String, Integer> IN_MEMORY =

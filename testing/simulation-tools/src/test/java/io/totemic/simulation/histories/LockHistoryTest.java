@@ -10,8 +10,11 @@ import io.totemic.simulation.kit.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
+@Tag("virtual")
 final class LockHistoryTest {
 
     @Test

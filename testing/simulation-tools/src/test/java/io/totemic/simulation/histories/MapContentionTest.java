@@ -26,8 +26,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Functions on a key that other nodes write all the time. */
+@Tag("full")
+@Tag("virtual")
 final class MapContentionTest {
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

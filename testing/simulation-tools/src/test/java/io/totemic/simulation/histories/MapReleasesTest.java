@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.junit.jupiter.api.Tag;
 
 /** Maps that releases add, close and destroy. Durable with even seeds. */
+@Tag("full")
+@Tag("virtual")
 final class MapReleasesTest {
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration A_WHILE = Duration.ofSeconds(10);

@@ -36,7 +36,10 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Tag;
 
+@Tag("full")
+@Tag("virtual")
 final class MembersTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);

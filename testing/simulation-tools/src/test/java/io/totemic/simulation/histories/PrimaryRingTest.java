@@ -27,9 +27,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Quorum options that can make two parts quorate, and what is granted under them. */
+@Tag("full")
+@Tag("virtual")
 final class PrimaryRingTest {
     private static final Duration A_WHILE = Duration.ofSeconds(15);
 

@@ -23,8 +23,11 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 
 /** Clusters with a quorum device. {@link Tenants} check throughout that no write is lost and no lock held twice. */
+@Tag("full")
+@Tag("virtual")
 final class QuorumDeviceTest {
     private static final Duration A_WHILE = Duration.ofSeconds(5);
     private static final Duration LIMIT = Duration.ofSeconds(45);

@@ -23,9 +23,12 @@ import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that are restarted one after another, as by an operator or a container scheduler. */
+@Tag("full")
+@Tag("virtual")
 final class RollingRestartTest {
 
     private static final Duration A_WHILE = Duration.ofSeconds(30);

@@ -26,8 +26,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 
 /** What one sick node costs the healthy ones, at the default timers. */
+@Tag("full")
+@Tag("virtual")
 class SickNodeTest {
 
     private static final String TOKEN = "token: 3000";

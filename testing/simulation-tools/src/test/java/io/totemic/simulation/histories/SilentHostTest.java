@@ -29,8 +29,11 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 
 /** What the failure of one host costs the others, at the default timers of three nodes. */
+@Tag("full")
+@Tag("virtual")
 final class SilentHostTest {
 
     private static final String TOKEN = "token: 3650";

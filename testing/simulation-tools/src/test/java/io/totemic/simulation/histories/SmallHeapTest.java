@@ -21,8 +21,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Nodes whose states are large for their heap. Each value begins with the number of its write. */
+@Tag("full")
+@Tag("virtual")
 final class SmallHeapTest {
 
     private static final long HEAP_BYTES = 3 << 20;

@@ -28,9 +28,12 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a failure needs is kept, and everything else is removed. */
+@Tag("full")
+@Tag("virtual")
 final class ShrinkerTest {
 
     private static final long SECOND_NS = 1_000_000_000L;
