@@ -31,6 +31,9 @@ final class JavadocTest {
         final Set<String> api = TYPE.matcher(Files.readString(HOME.resolve("docs/api.txt")))
                 .results()
                 .map(type -> type.group(1).replace('.', '/') + ".java")
+
+                // Only Spring calls this class, and its source needs two versions of Spring Boot at once.
+                .filter(file -> !file.endsWith("/TotemicAutoConfiguration.java"))
                 .collect(Collectors.toSet());
         final Path site = HOME.resolve("target/apidocs");
         final List<String> arguments = new ArrayList<>(
