@@ -344,10 +344,10 @@ public final class StateBudget {
         synchronized (this) {
             change.accept(ledger);
             limitBytes = ledger.limitBytes();
-            // What all nodes have under way exceeds the limit by a sixteenth at most. A node that lags behind has not
-            // counted about as much again.
+            // A node that lags behind has not counted about as much again as is under way. So all nodes together send
+            // only half of what is free, and a sixteenth for the writes that need no room.
             final long freeBytes = Math.max(0, limitBytes - ledger.usedBytes());
-            sendWindowBytes = (Math.min(freeBytes, limitBytes / 4) + limitBytes / 16) / ledger.writers();
+            sendWindowBytes = (Math.min(freeBytes / 2, limitBytes / 4) + limitBytes / 16) / ledger.writers();
             log = alarm.isDue(ledger.usedBytes(), limitBytes)
                     ? alarm.onFill(use().warning(), use().describe())
                     : Alarm.SILENCE;

@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.budget.core.Padding;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
 import io.totemic.map.core.ExplicitLifetime;
@@ -103,16 +104,19 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
         return writes.bytes();
     }
 
-    /** The entries, and the one that the result may have: the former one, or one that a condition does not hold for. */
+    /** The entries with their padding, and the one in the result: the former one, or one that fails a condition. */
     @Override
     public long addedBytes(final MapState state) {
         long bytes = 0;
+        Padding padding = Padding.NONE;
         for (final Change change : writes.changes()) {
+            padding = padding.plus(EncodedWrites.bytesOf(change));
             if (hints.wantsFormer() || change.condition().kind() != Condition.Kind.ANY) {
                 final Stored current = state.entries().get(change.key());
                 bytes = Math.max(bytes, current == null ? 0 : current.value().length());
             }
         }
+        bytes += Math.max(padding.inSmallRegions(), padding.inLargeRegions());
         return bytes + (long) MapState.ENTRY_BYTES * writes.changes().size();
     }
 

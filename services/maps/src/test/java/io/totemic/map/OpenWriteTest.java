@@ -51,6 +51,14 @@ final class OpenWriteTest {
                 .isTrue();
     }
 
+    @Test
+    void shouldTakeCreditForTheWholeRegionOfALongValue() {
+        final Change change = Change.of(LATER, Condition.ANY, Change.Action.PUT, Bytes.of(new byte[520 * 1024]));
+        final OpenWrite large = openWrite(new EncodedKey(LATER, null, null, false), change);
+
+        assertThat(large.bytes() + large.addedBytes(MapState.EMPTY)).isGreaterThanOrEqualTo(1024 * 1024);
+    }
+
     private MapResult resultAfter(final Change ofOtherNode) {
         return after(TWINS, ofOtherNode, 3)
                 .write(commandOf(write, TWINS), SELF, new Place(1, 4))
