@@ -21,8 +21,16 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-supervision</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-keeper</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-gateway</artifactId></dependency>
     <!-- Maven takes the nearest version of a library. These are named here to be near an application: nearer, for
-         example, than the old Agrona of Pekko Cluster. -->
+         example, than the old Agrona of Pekko Cluster. They also remain if totemic-client, which excludes them, is
+         declared first. -->
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId></dependency>

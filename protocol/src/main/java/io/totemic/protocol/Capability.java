@@ -109,7 +109,10 @@ public enum Capability {
     CONFIGURED_GROUP(30),
 
     /** Recovery ends one rotation earlier. */
-    SHORT_RECOVERY(31);
+    SHORT_RECOVERY(31),
+
+/** The lock of a client is not granted again before the client's lease is over, even if its node has ended. */
+CLIENT_LOCKS(32);
 
     private final int number;
 

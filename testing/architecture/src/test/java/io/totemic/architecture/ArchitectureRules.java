@@ -111,7 +111,10 @@ final class ArchitectureRules {
         // An election reads the name of its leader from the nodelist.
         arrows.put("lock", with(service, "replicated", "settings", "config"));
         arrows.put("singleton", with(service, "replicated", "lock"));
-        arrows.put("embedded", all);
+        arrows.put("keeper", with(service, "storage", "replicated", "map", "lock"));
+arrows.put("client", List.of(API, "calls", "payload", "replicated", "map", "lock"));
+arrows.put("gateway", with(service, "replicated", "map", "lock", "client"));
+arrows.put("embedded", all);
         arrows.put("coordination", with(service, "lock", "replicated", "config"));
         arrows.put("ipc", with(upToApi, "cmap", "cfg"));
         arrows.put("management", all);

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.totemic</groupId>
+    <artifactId>totemic-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>totemic-gateway</artifactId>
+  <name>Totemic gateway</name>
+  <description>Acts on a node for clients that are not nodes.</description>
+
+  <properties>
+    <module.name>io.totemic.gateway</module.name>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
+    <!-- Named here because totemic-client names them without their dependencies, and Maven takes the nearest. -->
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId></dependency>
+  </dependencies>
+</project>
