@@ -69,6 +69,7 @@ public final class CorosyncConfParser {
                 protection.check();
             }
             quorum.check();
+            quorum.checkKeeper(totemic);
             logging.check();
         }
         if (findings.hasProblems()) {
@@ -80,7 +81,7 @@ public final class CorosyncConfParser {
                 nodeList.build(),
                 quorum.build(),
                 logging.build(),
-                new SystemConfig(system.text("state_dir")),
+                new SystemConfig(system.text("state_dir"), totemic.text("keep").equals("yes")),
                 protection.build(),
                 transport.build(totemConfig.clusterName(), interfaces.build(totemConfig.tokenMs())),
                 findings.notices());

@@ -59,6 +59,16 @@ final class QuorumSection {
         noticeFencing();
     }
 
+    /** No replica serves on a ring of several nodes that has no provider. */
+    void checkKeeper(final SectionValues totemic) {
+        if (totemic.text("keep").equals("yes")
+                && !quorum.isBad("provider")
+                && provider().isEmpty()
+                && nodeList.count() > 1) {
+            totemic.problem("keep", "is yes, which needs quorum.provider: set that to " + VOTEQUORUM);
+        }
+    }
+
     /** Corosync also starts without a provider, and then ignores all options. */
     private void noticeNoProvider() {
         for (final SectionValues section : List.of(quorum, device)) {

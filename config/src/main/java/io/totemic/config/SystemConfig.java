@@ -12,10 +12,16 @@ import java.util.Objects;
  * <p>Source: corosync.conf(5), system.
  *
  * @param stateDir directory of all that the node stores; empty if not set
+ * @param isKeeper whether {@code totemic.keep} is {@code yes}
  */
-public record SystemConfig(String stateDir) {
+public record SystemConfig(String stateDir, boolean isKeeper) {
 
     public SystemConfig {
         Objects.requireNonNull(stateDir, "stateDir");
+    }
+
+    /** For a node that is no keeper. */
+    public SystemConfig(final String stateDir) {
+        this(stateDir, false);
     }
 }

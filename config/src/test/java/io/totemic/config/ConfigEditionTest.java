@@ -5,6 +5,7 @@
 package io.totemic.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -188,5 +189,17 @@ class ConfigEditionTest {
         assertThat(shared("token: 1000", "token: 1001")).isNotEqualTo(text);
         assertThat(shared("token: 1000", "token: 1000\nmerge: 300")).isNotEqualTo(text);
         assertThat(shared("quorum {", "quorum {\ntwo_node: 1")).isNotEqualTo(text);
+    }
+
+    @Test
+    void shouldNeedARestartAndAProviderToBecomeAKeeper() {
+        final String keep = "totemic {\nkeep: yes\n}\n";
+
+        assertThat(ClusterConfig.fromText(TEXT).system().isKeeper()).isFalse();
+        assertThat(ClusterConfig.fromText(TEXT + keep).system().isKeeper()).isTrue();
+        assertThat(refusals("logging {", keep + "logging {"))
+                .containsExactly("c.conf:21: totemic.keep is yes, which needs a restart of the node");
+        assertThatThrownBy(() -> ClusterConfig.fromText(TEXT.replace("corosync_votequorum", "none") + keep))
+                .hasMessageContaining("totemic.keep is yes, which needs quorum.provider");
     }
 }

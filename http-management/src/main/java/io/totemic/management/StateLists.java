@@ -37,7 +37,8 @@ final class StateLists {
             String reason,
             Long usedBytes,
             Long limitBytes,
-            long refusals) {}
+            long refusals,
+            boolean hasOnlyKeepers) {}
 
     record LockView(
             String table,
@@ -185,7 +186,8 @@ final class StateLists {
                 use.map(known -> known.footprint().limitBytes())
                         .filter(limit -> limit > 0)
                         .orElse(null),
-                use.map(StateUse::refusals).orElse(0L));
+                use.map(StateUse::refusals).orElse(0L),
+                replica.hasOnlyKeepers());
     }
 
     private static LeaderView leaderView(final Inspection election) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.budget;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.NodeId;
 import java.util.Optional;
 
@@ -29,7 +30,8 @@ public record BudgetUse(
     }
 
     /** Why a call was refused. */
-    String refusal() {
+    @InternalApi
+    public String refusal() {
         return "the budget for replicated state has no room for this; " + describe() + ": " + remedy();
     }
 

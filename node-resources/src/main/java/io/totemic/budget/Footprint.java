@@ -33,4 +33,9 @@ public record Footprint(Kind kind, long heapBytes, long bytes, long limitBytes, 
     public static Footprint of(final long heapBytes) {
         return new Footprint(Kind.OTHER, heapBytes, heapBytes, 0, 0);
     }
+
+    /** The same size, of a state whose limit is not known. */
+    public Footprint withoutLimit() {
+        return new Footprint(kind, heapBytes, bytes, 0, entries);
+    }
 }

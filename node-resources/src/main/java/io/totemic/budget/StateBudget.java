@@ -37,6 +37,9 @@ public final class StateBudget {
     /** The name of the setting. */
     public static final String SETTING = "totemic.replicas.budget";
 
+    /** The group in which nodes tell each other their figures. */
+    public static final String GROUP = "totemic.budget";
+
     /** The budget of a simulated node, unless one is configured: all nodes of a simulation share one heap. */
     public static final long UNLIMITED = Announcement.BYTES_MAX;
 
@@ -67,6 +70,7 @@ public final class StateBudget {
     private volatile long sendWindowBytes = UNLIMITED;
     private volatile long limitBytes = UNLIMITED;
     private volatile boolean hasOwnHeap;
+    private volatile boolean isKeeper;
     private long lockBytes;
     private long requestBytes;
     private long refusals;
@@ -198,7 +202,7 @@ public final class StateBudget {
      * @throws IllegalStateException if the states would use up the budget of this node although they are empty
      */
     public synchronized void checkRoomToOpen(final int open) {
-        if (open >= Math.max(STATES_MIN, ledger.ownBudget() / REPLICA_BYTES)) {
+        if (open >= statesMax()) {
             throw new IllegalStateException(open + " maps and lock tables are open, which is the most for a budget of "
                     + Fill.of(ledger.ownBudget()) + ": close some, share one map among tenants, or raise the heap or "
                     + SETTING);
@@ -234,6 +238,36 @@ public final class StateBudget {
 
     long sendWindowBytes() {
         return sendWindowBytes;
+    }
+
+    // For keepers.
+
+    /** Takes part in the exchange even without a replica, to learn the size of a state before it is opened. */
+    public void onKeeping() {
+        isKeeper = true;
+        onNews.run();
+    }
+
+    /** How many states this node may open. */
+    public synchronized long statesMax() {
+        return Math.max(STATES_MIN, ledger.ownBudget() / REPLICA_BYTES);
+    }
+
+    /** Whether {@link #refusalToHold} knows enough of the states on these other nodes. */
+    public synchronized boolean hasHeard(final NodeSet nodes) {
+        return !needsExchange() || ledger.hasHeard(nodes);
+    }
+
+    /** Why this node has no room for a state of other members beside those that it holds; empty if it has. */
+    public synchronized Optional<String> refusalToHold(final String group, final Set<String> held) {
+        final long bytes = ledger.bytesOfState(group);
+        final long heldBytes = held.stream().mapToLong(ledger::bytesOfState).sum();
+        // A full cluster is somewhat above its budget, and its keepers must still be able to restart.
+        return bytes <= REPLICA_BYTES || bytes + heldBytes <= ledger.ownBudget() + ledger.ownBudget() / 2
+                ? Optional.empty()
+                : Optional.of("it needs " + Fill.of(bytes) + ", and other states take " + Fill.of(heldBytes)
+                        + " of this keeper's budget of " + Fill.of(ledger.ownBudget())
+                        + ": give the keeper a larger heap or " + SETTING);
     }
 
     // For replicas.
@@ -317,7 +351,7 @@ public final class StateBudget {
 
     /** Whether this node takes part in the exchange. */
     public synchronized boolean needsExchange() {
-        return !accounts.isEmpty() && ledger.ownBudget() < UNLIMITED;
+        return (isKeeper || !accounts.isEmpty()) && ledger.ownBudget() < UNLIMITED;
     }
 
     /** What the other nodes must be told now, if anything. */

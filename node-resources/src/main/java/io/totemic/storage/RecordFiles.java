@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -136,6 +138,24 @@ public final class RecordFiles {
                     } catch (final IOException e) {
                         throw new UncheckedIOException(e);
                     }
+                },
+                ready));
+    }
+
+    /**
+     * Decodes the first record of a file that nobody is writing, with the number of its format. Empty if there is no
+     * intact record. Reads the whole file.
+     */
+    public <T> CompletionStage<Optional<T>> readFirst(final String name, final BiFunction<byte[], Integer, T> decode) {
+        return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
+                () -> {
+                    final List<T> first = new ArrayList<>();
+                    new RecordFile(ready, name).readInPieces((record, format) -> {
+                        if (first.isEmpty()) {
+                            first.add(decode.apply(record.takeRest(), format));
+                        }
+                    });
+                    return first.stream().findFirst();
                 },
                 ready));
     }

@@ -21,7 +21,7 @@ import org.slf4j.Logger;
  * a replica. Events are handled on the ring loop, so that no blocked application leaves a node with outdated figures.
  */
 final class BudgetGroup {
-    static final String NAME = "totemic.budget";
+    static final String NAME = StateBudget.GROUP;
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 

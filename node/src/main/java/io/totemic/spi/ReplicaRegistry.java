@@ -41,7 +41,7 @@ public final class ReplicaRegistry {
     public record Status(String group, boolean isServing, String reason) {}
 
     /** A replica as operators see it. {@code isDurable} is empty for one that has failed, or has not started. */
-    public record Inspection(Status status, Optional<Boolean> isDurable, Content content) {}
+    public record Inspection(Status status, Optional<Boolean> isDurable, Content content, boolean hasOnlyKeepers) {}
 
     /** What a replica has received because it lagged behind: a snapshot, or the entries that it had missed. */
     public record CaughtUp(boolean isSnapshot, long bytes) {}
@@ -82,6 +82,7 @@ public final class ReplicaRegistry {
         private volatile boolean needsFile;
         private volatile boolean mayBeSecond;
         private volatile boolean isClosing;
+        private volatile boolean hasOnlyKeepers;
         private volatile CaughtUp caughtUp;
         private volatile List<SickNode> sick = List.of();
         private volatile List<SickNode> stalled = List.of();
@@ -136,6 +137,11 @@ public final class ReplicaRegistry {
                                     && other.status.group().equals(status.group()));
         }
 
+        /** Updates whether no application has the state open. */
+        public void onlyKeepers(final boolean now) {
+            hasOnlyKeepers = now;
+        }
+
         /** Notes how the replica has caught up. */
         public void onCaughtUp(final CaughtUp how) {
             caughtUp = how;
@@ -173,23 +179,30 @@ public final class ReplicaRegistry {
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
+    private final Keeping keeping = new Keeping();
     private final StateBudget budget;
 
     ReplicaRegistry(final StateBudget budget) {
         this.budget = budget;
     }
 
+    public Keeping keeping() {
+        return keeping;
+    }
+
     /** The status of all replicas, sorted by group. */
     public List<Status> status() {
+        final Map<String, String> reasons = new TreeMap<>(keeping.missing());
+        reasons.putAll(failures);
         final Set<String> absent = new TreeSet<>(expected);
-        absent.addAll(failures.keySet());
+        absent.addAll(reasons.keySet());
         final List<Status> all = new ArrayList<>();
         registrations.values().stream()
                 .filter(registration -> !registration.isSecond())
                 .forEach(registration -> all.add(registration.status()));
         all.forEach(status -> absent.remove(status.group()));
         absent.forEach(group ->
-                all.add(new Status(group, false, failures.getOrDefault(group, "it is not a member of its group"))));
+                all.add(new Status(group, false, reasons.getOrDefault(group, "it is not a member of its group"))));
         delays.forEach(delay -> all.replaceAll(delay::applyTo));
         return all.stream().sorted(Comparator.comparing(Status::group)).toList();
     }
@@ -198,10 +211,10 @@ public final class ReplicaRegistry {
     public List<Inspection> inspect() {
         final Map<String, Inspection> all = new TreeMap<>();
         status().forEach(status ->
-                all.put(status.group(), new Inspection(status, Optional.empty(), new Content.Opaque())));
+                all.put(status.group(), new Inspection(status, Optional.empty(), new Content.Opaque(), false)));
         oldestByGroup()
-                .forEach((group, each) ->
-                        all.put(group, new Inspection(each.status(), each.isDurable, each.content.get())));
+                .forEach((group, each) -> all.put(
+                        group, new Inspection(each.status(), each.isDurable, each.content.get(), each.hasOnlyKeepers)));
         return List.copyOf(all.values());
     }
 
@@ -263,14 +276,7 @@ public final class ReplicaRegistry {
      * @throws IllegalArgumentException if no group can have this name
      */
     public Runnable expect(final String group) {
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
-            throw new IllegalArgumentException("the name in " + group
-                    + " has half of a surrogate pair, which cannot be sent: cut names between code points");
-        }
-        final int excessBytes = group.getBytes(StandardCharsets.UTF_8).length - CpgMessage.GROUP_NAME_MAX_BYTES;
-        if (excessBytes > 0) {
-            throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");
-        }
+        checkName(group);
         budget.checkRoomToOpen(expected.size());
         expected.add(group);
         final AtomicBoolean isExpected = new AtomicBoolean(true);
@@ -280,6 +286,18 @@ public final class ReplicaRegistry {
                 failures.remove(group);
             }
         };
+    }
+
+    /** Throws {@link IllegalArgumentException} if no group can have this name. */
+    public static void checkName(final String group) {
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
+            throw new IllegalArgumentException("the name in " + group
+                    + " has half of a surrogate pair, which cannot be sent: cut names between code points");
+        }
+        final int excessBytes = group.getBytes(StandardCharsets.UTF_8).length - CpgMessage.GROUP_NAME_MAX_BYTES;
+        if (excessBytes > 0) {
+            throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");
+        }
     }
 
     /** Registers a service that needs more than its replica to serve, at first for this reason. */

@@ -111,8 +111,11 @@ public enum Capability {
     /** Recovery ends one rotation earlier. */
     SHORT_RECOVERY(31),
 
-/** The lock of a client is not granted again before the client's lease is over, even if its node has ended. */
-CLIENT_LOCKS(32);
+    /** The lock of a client is not granted again before the client's lease is over, even if its node has ended. */
+    CLIENT_LOCKS(32),
+
+    /** The replica of a keeper has no say in whether a state is durable, or in when it begins anew. */
+    KEEPERS(33);
 
     private final int number;
 

@@ -25,6 +25,7 @@ import io.totemic.daemon.process.StartFailure;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.daemon.watchdog.WatchdogService;
 import io.totemic.ipc.linux.SystemLog;
+import io.totemic.keeper.Voter;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
@@ -185,6 +186,9 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             if (isForClients && !unserved.join().isEmpty()) {
                 running.get().stop();
                 throw ClientService.failure(unserved.join());
+            }
+            if (!config.system().isKeeper()) {
+                Voter.start(running.get().totemic());
             }
             runUntilEnd(running.get(), watchdog, file);
             // Only after a signal does a node terminate without a failure. The thread of the signal ends the process.

@@ -9,12 +9,14 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
+import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.daemon.keys.RekeyFiles;
 import io.totemic.daemon.keys.RekeyRequestWatcher;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.keeper.Keeper;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.membership.StateFileException;
@@ -121,6 +123,9 @@ public final class RunningNode {
             // time until there is a ring, so only its port is checked first.
             server.tryPort();
             started("the node", system, instrumentation.start(totemic, TotemicSettings.of(config, self)));
+            if (config.system().isKeeper()) {
+                Keeper.start(totemic);
+            }
             onRing.accept(system, totemic);
             final InetSocketAddress httpAddress = started("its HTTP server", system, server.start());
             CoordinatedShutdown.get(system)
@@ -194,14 +199,21 @@ public final class RunningNode {
         }
     }
 
-    /** Leaves the ring and stops everything. Returns after ten seconds at most. Can be called more than once. */
+    /** Leaves the ring and stops everything. Waits ten seconds beyond a hand-over at most. May be repeated. */
     public void stop() {
         stop(system);
     }
 
     private static void stop(final ActorSystem<Void> system) {
+        // A keeper first waits for the locks of its clients, and then until other nodes have its states.
+        final long handOverS =
+                Totemic.get(system).services().registry().keeping().keepers().isEmpty()
+                        ? 0
+                        : 2 * NodeUsers.waitedFor(system).toSeconds();
         try {
-            completed(CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason()), STOP_DEADLINE_S);
+            completed(
+                    CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason()),
+                    STOP_DEADLINE_S + handOverS);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (final ExecutionException | TimeoutException unfinished) {

@@ -47,6 +47,9 @@ final class ForPeople {
                                 .atZone(ZoneId.systemDefault()))
                         : "");
         row.set("entries", item.get("size"));
+        if (item.path("hasOnlyKeepers").asBoolean() && item.path("isServing").asBoolean()) {
+            row.put("reason", "only keepers have it open");
+        }
         // Nodes of earlier builds tell only the bytes of maps.
         row.put(
                 "size",

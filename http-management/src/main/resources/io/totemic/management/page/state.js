@@ -15,6 +15,7 @@ let names = new Map();
 const nodes = (ids) => (ids.length === 0 ? "nobody" : ids.map((id) => names.get(id) || `node ${id}`).join(", "));
 const holders = (item, ids) => nodes(ids) + (item.isCurrent ? "" : " (last known)");
 const since = (item) => (item.sinceMs === null ? null : at(item.sinceMs));
+const serves = (replica) => (replica.hasOnlyKeepers ? "serves; only keepers have it open" : "serves");
 const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`);
 
 /** An embedded node opens this table by itself. */
@@ -90,7 +91,7 @@ const replicas = new PagedTable("replicas", "&leaders=false", "Replicated state"
   Entries: (replica) => replica.size?.toLocaleString("en") ?? null,
   Size: (replica) =>
     replica.usedBytes === null ? null : fill(replica.usedBytes, replica.limitBytes, replica.refusals),
-  "Replica here": (replica) => (replica.isServing ? "serves" : waits(replica.reason)),
+  "Replica here": (replica) => (replica.isServing ? serves(replica) : waits(replica.reason)),
 });
 const leaders = new PagedTable("leaders", "", "Leaders", {
   Name: (election) => election.name + (election.kind === "singleton" ? " (singleton)" : ""),

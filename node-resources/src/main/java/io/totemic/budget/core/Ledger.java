@@ -117,6 +117,17 @@ public final class Ledger {
         return ownBytes;
     }
 
+    /** What this state needs, here or on another member. */
+    public long bytesOfState(final String group) {
+        final Row row = rows.get(group);
+        return row == null ? 0 : row.countedBytes();
+    }
+
+    /** Whether these other nodes have announced their states. */
+    public boolean hasHeard(final NodeSet nodes) {
+        return heard.keySet().containsAll(nodes.asList());
+    }
+
     /** The number of nodes that may be writing. */
     public int writers() {
         return Math.max(1, members.size());

@@ -21,14 +21,20 @@ final class BudgetShare<S> {
         this.tail = tail;
     }
 
-    /** Called after each step, before its clients are answered. */
-    void update(final S state, final boolean isServing) {
+    /**
+     * Called after each step, before its clients are answered. Returns the size of the state.
+     *
+     * @param knowsLimit false on a keeper beside applications, whose limit travels only in their commands
+     */
+    Footprint update(final S state, final boolean isServing, final boolean knowsLimit) {
         final Footprint told = InspectableMachine.footprintOf(machine, state);
-        account.update(told.equals(Footprint.NONE) ? Footprint.of(tail.stateBytes()) : told, isServing);
+        final Footprint size = told.equals(Footprint.NONE) ? Footprint.of(tail.stateBytes()) : told;
+        account.update(knowsLimit ? size : size.withoutLimit(), isServing);
         if (account.takeTailRequest() || tail.bytes() != tailBytes || tail.takeShortage()) {
             tail.limitTo(account.allowTail(tail.bytes()));
             tailBytes = tail.bytes();
             account.allowTail(tailBytes);
         }
+        return size;
     }
 }

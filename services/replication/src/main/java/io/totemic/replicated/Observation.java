@@ -13,7 +13,7 @@ import java.util.Optional;
  * What a replica tells the actor that has spawned it, of each change and before the answers that follow from it.
  *
  * @param isLost whether only an operator can make it serve
- * @param isNew whether it has never begun, and waits for running nodes to open it
+ * @param isNew whether it has never begun, and waits for other nodes to open it
  * @param ended why it will never serve again; empty if it may
  * @param capabilities those of its ring
  * @param ownAbsences the number of its last absence that it knows of; see {@link Absences}

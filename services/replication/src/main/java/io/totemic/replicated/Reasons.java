@@ -24,6 +24,7 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
     static final String NOT_DURABLE_YET =
             "the state is in memory only, until all nodes run a build and settings that make it durable";
     static final String NOT_STORED_HERE = "the state is durable, but this replica is not set to store it";
+    static final String NEW = "it is new, and begins when all nodes have opened it: ";
     static final String DISKS_BEHIND = "too many commands are already waiting for the disks of a majority";
     static final String ASIDE = "this replica did not respond in time, so the others continue without it for now";
 
@@ -61,12 +62,11 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
         }
         final NodeSet away = awaitedNodes(core);
         if (!away.isEmpty()) {
-            return "it is new, and begins when all nodes have opened it: " + has(away) + " not joined the cluster yet";
+            return NEW + has(away) + " not joined the cluster yet";
         }
         return core.awaitedOpeners().isEmpty()
                 ? of(core.shortage())
-                : "it is new, and begins when all nodes have opened it: " + has(core.awaitedOpeners())
-                        + " not, or its replica refuses";
+                : NEW + has(core.awaitedOpeners()) + " not, or its replica refuses";
     }
 
     /** Whether the replica only waits for the others at the first start of its state, which is no reason to warn. */
@@ -124,6 +124,11 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
             case UNRELATED -> state + " has nothing to do with the state of the other nodes. " + remedy;
             case AHEAD -> state + " was in force on a later ring than " + core.ring() + ". Restart this node";
         };
+    }
+
+    /** For a state that keepers hold, and that the applications on these nodes do not have open. */
+    static String ofDormant(final NodeSet applications) {
+        return "only keepers have it open; it serves again when it is opened on " + named(applications);
     }
 
     /** What to do about the file that another node id has left where this node has none. */

@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import com.typesafe.config.Config;
 import io.totemic.ByteGroup;
+import io.totemic.budget.Footprint;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capabilities;
@@ -43,6 +44,7 @@ import io.totemic.replicated.core.ReplicaSettings;
 import io.totemic.replicated.core.Standing;
 import io.totemic.replicated.core.StateEffect;
 import io.totemic.replicated.core.StatePolicy;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.LifeStore;
@@ -79,6 +81,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final HandOver<S, C, R> handOver;
     private final Replica core;
     private final ReplicaReport report;
+    private final AwaitedDaemons<S, C, R> daemons;
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private final Clients<S, R> clients;
     private final Audience<S, C, R> audience;
@@ -155,14 +158,16 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         // A durable state is never given up just because some of its replicas are away.
                         settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
                         services.resources().configured().size() == 1,
-                        usage == Usage.LEASED_READS),
+                        usage == Usage.LEASED_READS,
+                        resources.kept().isPresent()),
                 new Replica.Past(
                         stored.number(),
                         stored.ringSeq(),
                         stored.cluster(),
                         loaded == null ? null : loaded.recovered(),
                         tail));
-        report = new ReplicaReport(group.name(), core, reasons, resources);
+        daemons = new AwaitedDaemons<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
+        report = new ReplicaReport(group.name(), core, reasons, resources, daemons);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
         clients = new Clients<>(
                 loaded == null ? machine.initialState() : loaded.state(), Place.of(core.version()), client);
@@ -306,6 +311,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onSnapshotStep(step.outcome());
         } else if (message instanceof ReplicaSignal.MemoryShort<S, C, R>) {
             updateShare();
+        } else if (message instanceof ReplicaSignal.DaemonsDue<S, C, R>) {
+            daemons.look();
+        } else if (message instanceof ReplicaSignal.DaemonsFound<S, C, R> found) {
+            daemons.onFound(found);
+            report.updateReadiness();
         } else if (message instanceof WriteAgain<S, C, R>) {
             log.resume();
         } else if (message instanceof OfNode<S, C, R> ofNode) {
@@ -393,7 +403,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
         hasChanged |= core.ring() == null;
         capabilities = changed.configuration().capabilities();
-        core.onConfiguration(needsPrimary ? gate.pass(changed) : changed, effects);
+        core.onConfiguration(needsPrimary || core.followsLeasedReads() ? gate.pass(changed) : changed, effects);
         reportRing();
     }
 
@@ -404,16 +414,17 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void publish() {
         final S shown = clients.state();
+        final boolean isDurable = resources.kept().isPresent() ? core.isDurable() : settings.isDurable();
         resources
                 .registration()
-                .show(settings.isDurable() || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
+                .show(isDurable || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
         final View<S> view = view();
         audience.publish(view);
         clients.line()
                 .show(new Observation<>(
                         view,
                         core.shortage() != null && core.shortage().isLost(),
-                        !core.awaitedOpeners().isEmpty(),
+                        report.isFirstStart(),
                         ended,
                         capabilities,
                         core.ownAbsences(),
@@ -450,7 +461,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private void updateShare() {
-        share.update(local.state(), core.standing() == Standing.SERVING && !local.isDecoding());
+        final boolean isServing = core.standing() == Standing.SERVING && !local.isDecoding();
+        final Footprint size = share.update(
+                local.state(), isServing, resources.kept().isEmpty() || (isServing && core.hasOnlyKeepers()));
+        if (resources.kept().isPresent()) {
+            final boolean hasNoLocks = isServing && size.kind() == Footprint.Kind.LOCKS && size.entries() == 0;
+            resources.kept().get().onContent(core.isNew(), hasNoLocks);
+        }
     }
 
     private View<S> view() {
@@ -483,6 +500,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void onState(final StateEffect effect) {
+        if (effect instanceof StateEffect.Apply) {
+            resources.kept().ifPresent(Keeping.Note::onUse);
+        }
         local.on(effect);
     }
 
@@ -497,6 +517,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         ended = Optional.of(ServiceEnd.DESTROYED);
         admission.end(ServiceEnd.DESTROYED);
         report.onDestroyed();
+        resources.kept().ifPresent(note -> note.onDestroyed(effect.erasure().members()));
         resources.account().erase();
         lives.close();
         local.discard();

@@ -24,6 +24,7 @@ import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
@@ -37,13 +38,20 @@ final class ReplicaReport {
     private final Replica core;
     private final Reasons reasons;
     private final StartingReplica.Resources resources;
+    private final AwaitedDaemons<?, ?, ?> daemons;
+    private Optional<String> obstacle = Optional.empty();
     private String diskTrouble = "";
     private boolean isSecondary;
     private NodeSet replicas = NodeSet.EMPTY;
     private List<SickNode> sick = List.of();
 
     ReplicaReport(
-            final String group, final Replica core, final Reasons reasons, final StartingReplica.Resources resources) {
+            final String group,
+            final Replica core,
+            final Reasons reasons,
+            final StartingReplica.Resources resources,
+            final AwaitedDaemons<?, ?, ?> daemons) {
+        this.daemons = daemons;
         this.group = group;
         this.core = core;
         this.reasons = reasons;
@@ -64,14 +72,44 @@ final class ReplicaReport {
     }
 
     private String reason() {
-        return isSecondary && core.hasProvider() ? PrimaryRule.NOT_PRIMARY : reasons.ofStanding(core);
+        if (isSecondary && core.hasProvider()) {
+            return PrimaryRule.NOT_PRIMARY;
+        }
+        return isDormant()
+                ? Reasons.ofDormant(applicationsWithoutReplica())
+                : obstacle.orElseGet(() -> reasons.ofStanding(core));
+    }
+
+    /** A state that the applications have closed must not make its keeper unready for ever. */
+    private boolean isDormant() {
+        return core.hasOnlyKeepers()
+                && !core.isNew()
+                && !applicationsWithoutReplica().isEmpty();
+    }
+
+    private NodeSet applicationsWithoutReplica() {
+        return core.nodesWithoutReplica()
+                .minus(resources.services().registry().keeping().keepers());
+    }
+
+    boolean isFirstStart() {
+        return reasons.isFirstStart(core);
     }
 
     void updateReadiness() {
+        final NodeSet awaited = core.awaitedOpeners();
+        daemons.onAwaited(awaited);
+        final Optional<String> found = daemons.obstacleAmong(awaited);
+        if (found.isPresent() && !found.equals(obstacle)) {
+            REPLICA.warn("{}: refusing commands, {}", group, found.get());
+        }
+        obstacle = found;
+        resources.registration().onlyKeepers(core.hasOnlyKeepers());
         final String reason = diskTrouble.isEmpty() ? reason() : diskTrouble;
-        resources
-                .registration()
-                .status(reason.isEmpty() || !core.awaitedOpeners().isEmpty(), reason);
+        // Otherwise one client could make all keepers unready, by asking for a new map while a node is down.
+        final boolean isExcused =
+                resources.kept().isPresent() ? isFirstStart() || isDormant() : !awaited.isEmpty() && obstacle.isEmpty();
+        resources.registration().status(reason.isEmpty() || isExcused, reason);
     }
 
     void onStanding(final Standing standing) {
@@ -83,7 +121,7 @@ final class ReplicaReport {
                 REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
                         .log("{}: catching up, {}", group, reason);
             case FORGOTTEN -> {
-                REPLICA.atLevel(reasons.isFirstStart(core) ? Level.INFO : Level.WARN)
+                REPLICA.atLevel(isFirstStart() || isDormant() ? Level.INFO : Level.WARN)
                         .log("{}: refusing commands, {}", group, reason);
                 resources.services().readmit();
             }
@@ -149,7 +187,9 @@ final class ReplicaReport {
 
     /** The state is durable although this replica is not set so, or the other way round. */
     void onOtherDurability(final boolean isSetDurable) {
-        REPLICA.warn("{}: {}", group, isSetDurable ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
+        if (resources.kept().isEmpty()) {
+            REPLICA.warn("{}: {}", group, isSetDurable ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
+        }
     }
 
     /** The node waits for a hand-over, or gives it up. */
@@ -188,7 +228,8 @@ final class ReplicaReport {
     /** What a client is told. */
     <T> Answer<T> answerTo(final ReplicaEffect.Refusal refusal) {
         return switch (refusal) {
-            case NO_CAPACITY, FORGOTTEN, RING_CHANGED, ASIDE -> new TryAgain<>(reasons.of(refusal, core));
+            case FORGOTTEN -> new TryAgain<>(obstacle.orElseGet(() -> reasons.of(refusal, core)));
+            case NO_CAPACITY, RING_CHANGED, ASIDE -> new TryAgain<>(reasons.of(refusal, core));
             case NO_PROVIDER -> new Refused<>(Reasons.NO_PROVIDER);
             case UNKNOWN -> new Unknown<>();
             case NOT_QUORATE -> new NotQuorate<>();

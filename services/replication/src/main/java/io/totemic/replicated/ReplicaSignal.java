@@ -7,6 +7,7 @@ package io.totemic.replicated;
 import io.totemic.ByteGroup;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.ReadFence;
@@ -79,6 +80,10 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
     record WriteAgain<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
     record WriteLifeAgain<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record DaemonsDue<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record DaemonsFound<S, C, R>(NodeSet keepers, NodeSet voters) implements ReplicaSignal<S, C, R> {}
 
     record TickDue<S, C, R>() implements ReplicaSignal<S, C, R> {}
 

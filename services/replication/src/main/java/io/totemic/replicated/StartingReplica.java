@@ -35,6 +35,7 @@ import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.spi.ReplicaRegistry;
@@ -76,14 +77,24 @@ final class StartingReplica<S, C, R> {
      * What a replica has taken from its node, and must give back when it ends.
      *
      * @param turn with its file; null if it stores nothing
+     * @param kept empty unless a keeper has opened it
      */
     record Resources(
-            NodeServices services, ReplicaRegistry.Registration registration, RecordFiles.Turn turn, Account account) {
+            TotemicNode node,
+            ReplicaRegistry.Registration registration,
+            RecordFiles.Turn turn,
+            Account account,
+            Optional<Keeping.Note> kept) {
+
+        NodeServices services() {
+            return node.services();
+        }
+
         /** Erases the life and the file of this group. */
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
-            services.resources().lives().store(group, LifeStore.Life.NONE, () -> {
-                if (services.resources().lives().isFailing()) {
+            services().resources().lives().store(group, LifeStore.Life.NONE, () -> {
+                if (services().resources().lives().isFailing()) {
                     forgotten.completeExceptionally(new IOException("the file of lives cannot be written"));
                 } else {
                     forgotten.complete(Done.getInstance());
@@ -94,11 +105,11 @@ final class StartingReplica<S, C, R> {
 
         /** A replica in memory may have been durable in an earlier release of the application. */
         private CompletionStage<Done> deleteUnused(final String group) {
-            return services.resources().files().names().thenCompose(names -> {
+            return services().resources().files().names().thenCompose(names -> {
                 if (!names.contains(RecordFiles.nameOf(group))) {
                     return CompletableFuture.completedFuture(Done.getInstance());
                 }
-                try (RecordFiles.Turn own = services.resources().files().take(group)) {
+                try (RecordFiles.Turn own = services().resources().files().take(group)) {
                     return delete(own);
                 }
             });
@@ -158,7 +169,7 @@ final class StartingReplica<S, C, R> {
         final NodeServices services = node.services();
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         resources = new Resources(
-                services,
+                node,
                 services.registry().register(group, context.messageAdapter(ReplicaCommand.class, OfNode::new)),
                 settings.isDurable() ? services.resources().files().take(group) : null,
                 services.budget()
@@ -166,7 +177,8 @@ final class StartingReplica<S, C, R> {
                                 group,
                                 settings.isDurable(),
                                 settings.windowBytes(),
-                                () -> self.tell(new MemoryShort<>())));
+                                () -> self.tell(new MemoryShort<>())),
+                services.registry().keeping().noteOf(group));
         final ActorSystem<?> system = context.getSystem();
         memory = new ReplicaMemory<>(services.resources().headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);
@@ -322,7 +334,8 @@ final class StartingReplica<S, C, R> {
         if (read.failure() == null) {
             loaded = read.loaded();
             memory.onStateBytes(loaded.fileBytes());
-            new BudgetShare<>(resources.account(), machine, loaded.tail()).update(loaded.state(), false);
+            new BudgetShare<>(resources.account(), machine, loaded.tail())
+                    .update(loaded.state(), false, resources.kept().isEmpty());
             join();
             return Behaviors.same();
         }

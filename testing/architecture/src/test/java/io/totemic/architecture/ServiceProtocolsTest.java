@@ -30,7 +30,8 @@ final class ServiceProtocolsTest {
         lock       | LockTable$Command              | LockTableActor
         lock       | DistributedLock$Command        | LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
-        members    | Members$Command                | MembersActor
+        keeper     | KeeperActor$Command            | KeeperActor
+            members    | Members$Command                | MembersActor
         discovery  | DiscoveryActor$Command         | DiscoveryActor
         supervision | SupervisedActor$Command       | SupervisedActor
         node       | MemberAdapter$Command          | MemberAdapter

@@ -56,6 +56,7 @@ final class Agreement {
     private boolean isAskedToBegin;
     private Set<GroupMember> slowSources = Set.of();
     private boolean hasLeasedReads = true;
+    private boolean hasApplication;
 
     // Once all have reported.
     private Reports reports;
@@ -106,10 +107,12 @@ final class Agreement {
                         tell.bases(),
                         false));
         hasLeasedReads &= tell.hasLeasedReads();
-        if (canWitness && tell.newLife().compareTo(newLife) < 0) {
-            newLife = tell.newLife();
-        }
+        hasApplication |= !tell.isKeeper();
         if (isComplete()) {
+            if (canWitness) {
+                newLife = Collections.min(
+                        told.values().stream().map(this::newLifeSettingOf).toList());
+            }
             count(new Reports(List.copyOf(received.values())));
             if (hasRoster()) {
                 // An adopted file may be any copy. It is used only where the cluster has no state of its own.
@@ -128,6 +131,20 @@ final class Agreement {
                 }
             }
         }
+    }
+
+    /** Whether the settings of this member give way to those of the applications. */
+    private boolean isFollower(final ReplicaMessage.Tell tell) {
+        return tell.isKeeper() && capabilities.has(Capability.KEEPERS) && !hasOnlyKeepers();
+    }
+
+    /** A keeper cannot follow as far as {@link NewLife#WHEN_QUORATE}, which needs another {@link StatePolicy}. */
+    private NewLife newLifeSettingOf(final ReplicaMessage.Tell tell) {
+        return isFollower(tell) && tell.newLife() == NewLife.WHEN_TOLD ? NewLife.WHEN_COMPLETE : tell.newLife();
+    }
+
+    boolean hasOnlyKeepers() {
+        return !hasApplication;
     }
 
     private void compareAdopted() {
@@ -249,9 +266,9 @@ final class Agreement {
         isAskedToBegin = true;
     }
 
-    /** Whether all members respect the leases of absent ones. */
+    /** Whether all members respect the leases of absent ones, and an application has asked for that. */
     boolean hasLeasedReads() {
-        return hasLeasedReads;
+        return hasLeasedReads && hasApplication;
     }
 
     boolean isComplete() {
@@ -315,12 +332,16 @@ final class Agreement {
 
     /**
      * A state in memory becomes durable when all members are set to store it, so that a cluster can change over node by
-     * node. A new state is durable if any member is.
+     * node. A new state is durable if any member is. Keepers can store any state, so they decide only for a new one
+     * that no application has open.
      */
     private boolean isDurable() {
-        return wasDurable()
-                || !reports.any(report -> !report.provenance().hasDisk())
-                || (!chosen().isKnown() && !disks().isEmpty());
+        if (wasDurable()) {
+            return true;
+        }
+        return chosen().isKnown()
+                ? hasApplication && !reports.any(report -> !report.provenance().hasDisk())
+                : reports.any(report -> report.provenance().hasDisk() && !isFollower(told.get(report.member())));
     }
 
     private boolean wasDurable() {

@@ -30,6 +30,11 @@ public final class Erasure {
         awaited = new TreeSet<>(isConfirmable ? members : List.of());
     }
 
+    /** The members that have not confirmed yet; at first all. */
+    public List<GroupMember> members() {
+        return List.copyOf(unconfirmed);
+    }
+
     /** Whether all nodes of the ring send confirmations. */
     public boolean isConfirmable() {
         return isConfirmable;

@@ -101,4 +101,8 @@ public record Provenance(
                 false,
                 mayBeBehind);
     }
+
+    Provenance withoutDisk() {
+        return new Provenance(origin, false, hasServed, isRestarted, replicas, hasStoodAside, mayBeBehind);
+    }
 }

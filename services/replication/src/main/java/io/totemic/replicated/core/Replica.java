@@ -108,7 +108,29 @@ public final class Replica {
 
     /** The nodes of the ring that have yet to open a state which no member has ever had; otherwise empty. */
     public NodeSet awaitedOpeners() {
-        return isNew() ? rounds.agreement().withoutMember(ring.configuration().nodes()) : NodeSet.EMPTY;
+        return isNew() ? nodesWithoutReplica() : NodeSet.EMPTY;
+    }
+
+    /** The nodes of the ring that take no part; empty unless {@link Standing#FORGOTTEN}. */
+    public NodeSet nodesWithoutReplica() {
+        return standing == Standing.FORGOTTEN
+                ? rounds.agreement().withoutMember(ring.configuration().nodes())
+                : NodeSet.EMPTY;
+    }
+
+    /** Whether no application took part in the last round. */
+    public boolean hasOnlyKeepers() {
+        return rounds.following().hasOnlyKeepers();
+    }
+
+    /** Whether this is the replica of a keeper, and the applications of the last round were set to leased reads. */
+    public boolean followsLeasedReads() {
+        return rounds.following().hasLeasedReads();
+    }
+
+    /** Whether the state is known to be durable, whatever this replica is set to. */
+    public boolean isDurable() {
+        return rounds.isDurable();
     }
 
     /** Whether commands are refused although no member has any trace of a state, as at the very first start. */

@@ -43,6 +43,7 @@ public sealed interface ReplicaMessage {
      * @param counting only builds that know the identity of a cluster send it
      * @param bases the versions from which the sender could replay entries; empty if it needs a snapshot
      * @param hasLeasedReads the setting of the sender
+     * @param isKeeper whether the sender goes by the settings of the other members; only keepers send it
      */
     record Tell(
             Round round,
@@ -52,10 +53,11 @@ public sealed interface ReplicaMessage {
             Provenance provenance,
             Counting counting,
             List<Version> bases,
-            boolean hasLeasedReads)
+            boolean hasLeasedReads,
+            boolean isKeeper)
             implements ReplicaMessage {
         Tell with(final Provenance other) {
-            return new Tell(round, version, isWitnessed, newLife, other, counting, bases, hasLeasedReads);
+            return new Tell(round, version, isWitnessed, newLife, other, counting, bases, hasLeasedReads, isKeeper);
         }
     }
 
@@ -166,12 +168,14 @@ public sealed interface ReplicaMessage {
                     + Provenance.BYTES
                     + tell.counting.sizeBytes()
                     + 2
-                    + tell.bases.size() * Version.BYTES);
+                    + tell.bases.size() * Version.BYTES
+                    + (tell.isKeeper ? 1 : 0));
             putRound(buffer.put((byte) 3), tell.round);
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
             tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
             tell.bases.forEach(base -> base.encode(buffer));
-            return buffer.put((byte) (tell.hasLeasedReads ? 1 : 0)).array();
+            buffer.put((byte) (tell.hasLeasedReads ? 1 : 0));
+            return (tell.isKeeper ? buffer.put((byte) 1) : buffer).array();
         }
         if (this instanceof Stored stored) {
             return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
@@ -249,6 +253,7 @@ public sealed interface ReplicaMessage {
                             buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY,
                             buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE,
                             bases(buffer),
+                            buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() && buffer.get() != 0);
                 case 4, 11 ->
                     new Chunk(getRound(buffer), bytes[0] == 11, buffer.getInt(), buffer.getInt(), rest(buffer));

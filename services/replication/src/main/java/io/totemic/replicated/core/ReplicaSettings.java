@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param newLife what to do if an absent replica may have the most recent state
  * @param isAlone whether the cluster has only one node, which needs no quorum provider
  * @param hasLeasedReads whether the replica reports in a round only when the leases of earlier rings have ended
+ * @param isKeeper whether the replica goes by the settings of the other members
  */
 public record ReplicaSettings(
         int replicas,
@@ -24,7 +25,8 @@ public record ReplicaSettings(
         int heldBackBytesMax,
         NewLife newLife,
         boolean isAlone,
-        boolean hasLeasedReads) {
+        boolean hasLeasedReads,
+        boolean isKeeper) {
 
     public ReplicaSettings {
         require(replicas >= 0, "replicas", replicas, 0);
@@ -32,6 +34,18 @@ public record ReplicaSettings(
         require(waitingBytesMax >= 1, "waitingBytesMax", waitingBytesMax, 1);
         Objects.requireNonNull(newLife, "newLife");
         require(heldBackBytesMax >= 1, "heldBackBytesMax", heldBackBytesMax, 1);
+    }
+
+    /** For the replica of an application. */
+    public ReplicaSettings(
+            final int replicas,
+            final int chunkBytes,
+            final int waitingBytesMax,
+            final int heldBackBytesMax,
+            final NewLife newLife,
+            final boolean isAlone,
+            final boolean hasLeasedReads) {
+        this(replicas, chunkBytes, waitingBytesMax, heldBackBytesMax, newLife, isAlone, hasLeasedReads, false);
     }
 
     StatePolicy policy() {

@@ -42,6 +42,7 @@ final class Rounds {
     private final Attendance attendance;
     private final Durability durability;
     private final Custody custody;
+    private final Following following;
     private final HeldBack held = new HeldBack();
 
     private Version version;
@@ -82,6 +83,7 @@ final class Rounds {
         this.departures = departures;
         this.catchUp = catchUp;
         this.attendance = attendance;
+        following = new Following(settings);
         storedLife = past.life();
         final Recovered recovered = past.recovered();
         version = recovered != null && recovered.version().isKnown()
@@ -93,6 +95,14 @@ final class Rounds {
 
     Version version() {
         return version;
+    }
+
+    Following following() {
+        return following;
+    }
+
+    boolean isDurable() {
+        return durability.isDurable();
     }
 
     Phase phase() {
@@ -364,7 +374,7 @@ final class Rounds {
             // Without this report, no member continues.
             return;
         }
-        if (settings.hasLeasedReads()) {
+        if (settings.hasLeasedReads() || following.awaitsLeases()) {
             out.add(new ReplicaEffect.AwaitEarlierLeases(round));
         } else {
             tell(round);
@@ -382,10 +392,11 @@ final class Rounds {
                 version,
                 isWitnessed,
                 settings.newLife(),
-                durability.provenance(storedLife != 0, attendance.isSupported()),
+                following.reported(durability.provenance(storedLife != 0, attendance.isSupported()), ring),
                 custody.counting(agreement.roster(), settings.replicas()),
                 ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
-                settings.hasLeasedReads()));
+                settings.hasLeasedReads() || settings.isKeeper(),
+                settings.isKeeper()));
     }
 
     /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
@@ -435,6 +446,7 @@ final class Rounds {
         }
         agreement.onTold(sender, tell);
         if (agreement.isComplete()) {
+            following.onReports(agreement);
             decide(position, out);
         }
     }

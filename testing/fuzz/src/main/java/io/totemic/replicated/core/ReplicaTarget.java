@@ -86,6 +86,7 @@ public final class ReplicaTarget implements FuzzTarget {
                                 new Counting(
                                         ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))), 0, true),
                                 List.of(version),
+                                true,
                                 true)),
                 row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(

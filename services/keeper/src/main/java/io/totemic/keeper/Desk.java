@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.keeper;
+
+import io.totemic.budget.BudgetUse;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.ReplicaRegistry;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Takes the requests of clients on their threads, and holds them for the actor of the keeper. */
+final class Desk {
+
+    private final NodeServices services;
+    private final Map<String, KeptType.Kept> open = new ConcurrentSkipListMap<>();
+
+    /** A request stays until its state is open, so that it counts against the limit meanwhile. */
+    private final SortedSet<String> requests = new TreeSet<>();
+
+    private Map<String, String> refusals = Map.of();
+
+    Desk(final NodeServices services) {
+        this.services = services;
+    }
+
+    /** See {@link Keeper#keep}. {@code wake} runs if the actor has something to do. */
+    synchronized Optional<String> request(final String group, final Runnable wake) {
+        if (services.users().isLeaving() || services.users().hasEnded()) {
+            return Optional.of(ServiceEnd.NODE_ENDED.explanation());
+        }
+        final KeptType.Kept kept = open.get(group);
+        if (kept != null && !kept.isClosed().getAsBoolean()) {
+            kept.note().onUse();
+            return Optional.empty();
+        }
+        final Optional<String> refusal = refusalOf(group);
+        if (refusal.isEmpty() && requests.add(group)) {
+            wake.run();
+        }
+        return refusal;
+    }
+
+    private Optional<String> refusalOf(final String group) {
+        if (KeptType.of(group).isEmpty()) {
+            return Optional.of(
+                    "a keeper holds only states whose names begin with " + String.join(" or ", KeptType.prefixes()));
+        }
+        try {
+            ReplicaRegistry.checkName(group);
+        } catch (final IllegalArgumentException wrong) {
+            return Optional.of(wrong.getMessage());
+        }
+        if (refusals.containsKey(group) || requests.contains(group) || open.containsKey(group)) {
+            return Optional.ofNullable(refusals.get(group));
+        }
+        // The rest is for following what applications, and the clients of other keepers, open at the same time.
+        final long most = services.budget().statesMax() / 2;
+        if (open.size() + requests.size() >= most) {
+            return Optional.of("clients may open no more than " + most
+                    + " maps and lock tables on this keeper: destroy some, or give the keepers a larger heap");
+        }
+        final BudgetUse use = services.budget().use();
+        return use.usedBytes() >= use.limitBytes() && !group.startsWith(KeptType.LOCKS)
+                ? Optional.of(use.refusal())
+                : Optional.empty();
+    }
+
+    /** A live view of the open states, by their groups. */
+    Map<String, KeptType.Kept> open() {
+        return Collections.unmodifiableMap(open);
+    }
+
+    synchronized SortedSet<String> requests() {
+        return new TreeSet<>(requests);
+    }
+
+    synchronized void onOpened(final String group, final KeptType.Kept kept) {
+        open.put(group, kept);
+        requests.remove(group);
+    }
+
+    synchronized KeptType.Kept remove(final String group) {
+        return open.remove(group);
+    }
+
+    /** Updates which states the keeper cannot hold. Returns those of before. */
+    synchronized Set<String> refuse(final Map<String, String> now) {
+        final Set<String> before = refusals.keySet();
+        refusals = Map.copyOf(now);
+        return before;
+    }
+}

@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.keeper;
+
+import io.totemic.TotemicNode;
+import io.totemic.spi.Keeping;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Makes a node hold a replica of each map and lock table that another member of its ring opens, and of each that it has
+ * on disk. The node must open none by itself. The keeper ends with its node.
+ *
+ * <p>Safe from any thread. Source: {@code docs/decisions/0111-keepers.md}.
+ */
+public final class Keeper {
+
+    private final Desk desk;
+    private final ActorRef<KeeperActor.Command> actor;
+
+    private Keeper(final TotemicNode node) {
+        desk = new Desk(node.services());
+        actor = node.services().spawn(KeeperActor.create(node, desk), "totemic-keeper");
+    }
+
+    /** Makes this node, real or simulated, a keeper. Call it once. */
+    public static Keeper start(final TotemicNode node) {
+        node.services().registry().keeping().missing(Map.of(Keeping.KEEPERS, "the keeper is looking for its states"));
+        node.services().budget().onKeeping();
+        return new Keeper(node);
+    }
+
+    /**
+     * Opens a state on behalf of a client, whereupon the other keepers follow. Does not wait: the state is open a moment
+     * later, unless it was before. A map that nobody has yet is durable; so is one that was destroyed, which this call
+     * creates anew.
+     *
+     * @param group {@code totemic.map/NAME} or {@code totemic.locks/NAME}
+     * @return why the keeper refuses; empty if it does not
+     */
+    public Optional<String> keep(final String group) {
+        return desk.request(Objects.requireNonNull(group, "group"), () -> actor.tell(new KeeperActor.Look()));
+    }
+}

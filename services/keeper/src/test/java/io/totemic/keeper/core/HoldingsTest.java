@@ -1,0 +1,66 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.keeper.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.group.GroupMember;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class HoldingsTest {
+
+    private static final GroupMember APPLICATION = new GroupMember(NodeId.of(1), 5);
+    private static final GroupMember KEEPER = new GroupMember(NodeId.of(2), 5);
+
+    private final Holdings holdings = new Holdings();
+
+    private Holdings.Plan plan(final long nowNs, final GroupMember... members) {
+        return holdings.plan(Map.of("it", List.of(members)), NodeSet.of(KEEPER.node()), nowNs);
+    }
+
+    @Test
+    void shouldWantAStateUntilItIsOpened() {
+        assertThat(plan(0).toOpen()).isEmpty();
+        holdings.onAsked("it");
+        assertThat(plan(1).toOpen()).containsExactly("it");
+        assertThat(plan(2).toOpen()).containsExactly("it");
+        holdings.onOpened("it", 2);
+        assertThat(plan(3, APPLICATION).toOpen()).isEmpty();
+        holdings.onStopped("it");
+        assertThat(plan(4).toOpen()).containsExactly("it");
+    }
+
+    @Test
+    void shouldFollowOnlyThoseWhoJoinAfterADestruction() {
+        holdings.onDestroyed("it", List.of(APPLICATION, KEEPER), 0);
+        assertThat(plan(1, APPLICATION, KEEPER).toOpen()).isEmpty();
+        assertThat(plan(2, KEEPER).toOpen()).isEmpty();
+        assertThat(plan(3, APPLICATION, KEEPER).toOpen()).containsExactly("it");
+    }
+
+    @Test
+    void shouldNotCloseWhatAnApplicationHasOpenOrWhatWasUsed() {
+        holdings.onOpened("it", 0);
+        plan(0, APPLICATION);
+        assertThat(plan(Holdings.IDLE_NS, APPLICATION).toClose()).isEmpty();
+        holdings.onUsed("it", Holdings.IDLE_NS + 1);
+        assertThat(plan(2 * Holdings.IDLE_NS).toClose()).isEmpty();
+        assertThat(plan(2 * Holdings.IDLE_NS + 1).toClose()).containsExactly("it");
+    }
+
+    @Test
+    void shouldReturnToAKeeperThatHasNotClosed() {
+        holdings.onOpened("it", 0);
+        plan(0, KEEPER);
+        assertThat(plan(Holdings.IDLE_NS, KEEPER).toClose()).containsExactly("it");
+        assertThat(plan(Holdings.IDLE_NS + 1, KEEPER).toOpen()).isEmpty();
+        assertThat(plan(Holdings.IDLE_NS + Holdings.LEAVING_NS, KEEPER).toOpen())
+                .containsExactly("it");
+    }
+}

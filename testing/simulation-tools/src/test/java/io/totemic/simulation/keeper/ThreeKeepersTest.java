@@ -1,0 +1,93 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.keeper;
+
+import static io.totemic.simulation.keeper.KeptCluster.A_WHILE;
+import static io.totemic.simulation.keeper.KeptCluster.MAP;
+import static io.totemic.simulation.keeper.KeptCluster.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.keeper.Keeper;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.ReplicaRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+
+/** Three keepers, which open states for clients. */
+@Tag("full")
+@Tag("virtual")
+final class ThreeKeepersTest {
+
+    private static final String TABLE = "totemic.locks/totemic.leader/it";
+
+    @SimulatedTest(seeds = 3)
+    void shouldCreateADurableMapAndFindItOnDiskWhateverItsName(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);
+        final String group = "totemic.map/" + (cluster.seed() == 1 ? "it" : "größe: a_b/c");
+        assertThat(kept.keeper(2).keep(group)).isEmpty();
+        assertThat(kept.keeper(2).keep(group)).isEmpty();
+
+        cluster.runFor(SOON).crash(1, 2, 3).start(1, 3);
+        assertThat(kept.isReady(1)).isFalse();
+        cluster.runFor(A_WHILE);
+
+        assertThat(kept.replica(1).status()).isEqualTo(new ReplicaRegistry.Status(group, true, ""));
+        assertThat(kept.replica(1).isDurable()).contains(true);
+        assertThat(kept.replica(1).hasOnlyKeepers()).isTrue();
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldBeginAnElectionButNoMapWhileOneIsDown(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);
+        cluster.kill(3);
+        kept.keeper(1).keep(TABLE);
+        kept.keeper(1).keep(MAP);
+
+        cluster.runFor(A_WHILE);
+
+        assertThat(kept.replicas(2).get(0).status().reason()).isEmpty();
+        assertThat(kept.replicas(2).get(1).status().reason()).contains("it is new", "node 3 has not joined");
+        assertThat(List.of(1, 2)).allMatch(kept::isReady);
+        cluster.start(3).runFor(A_WHILE);
+        assertThat(kept.replicas(3))
+                .hasSize(2)
+                .allMatch(replica -> replica.status().reason().isEmpty());
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldCloseAnUnusedTableTogetherAndOpenItAgain(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);
+        kept.keeper(1).keep(TABLE);
+        cluster.runFor(Duration.ofMinutes(2)).restart(2).runFor(Duration.ofMinutes(4));
+        assertThat(List.of(1, 2, 3)).allMatch(node -> kept.reason(node).isEmpty());
+
+        cluster.runFor(Duration.ofMinutes(3));
+        assertThat(List.of(1, 2, 3)).allMatch(node -> kept.replicas(node).isEmpty());
+
+        kept.keeper(3).keep(TABLE);
+        cluster.runFor(SOON);
+        assertThat(List.of(1, 2, 3)).allMatch(node -> kept.reason(node).isEmpty());
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldRefuseWhatItCannotKeep(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);
+        cluster.kill(2, 3);
+        kept.budget(1, 16);
+        final Keeper keeper = kept.keeper(1);
+
+        assertThat(keeper.keep("orders")).get().asString().contains("totemic.map/ or totemic.locks/");
+        assertThat(keeper.keep(MAP + "x".repeat(200))).get().asString().contains("too long");
+        IntStream.range(0, 128)
+                .forEach(number -> assertThat(keeper.keep(MAP + number)).isEmpty());
+        assertThat(keeper.keep(MAP)).get().asString().contains("no more than 128");
+        assertThat(keeper.keep(MAP + 0)).isEmpty();
+        cluster.leave(1).runFor(SOON);
+        assertThat(keeper.keep(MAP + 0)).get().asString().contains("has left");
+    }
+}
