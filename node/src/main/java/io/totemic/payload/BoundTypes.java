@@ -5,24 +5,36 @@
 package io.totemic.payload;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.UnsendableMessageException;
 import io.totemic.payload.FixedSettings.Format;
 import java.io.IOException;
 import java.io.NotSerializableException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.serialization.DisabledJavaSerializer;
+import org.apache.pekko.serialization.JavaSerializer;
 import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
 import org.apache.pekko.serialization.jackson.JacksonCborSerializer;
+import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
 import org.apache.pekko.serialization.jackson.JacksonSerializer;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The classes that the application has bound to a serializer of Pekko. Called by any thread. */
-final class BoundTypes {
+final class BoundTypes implements Bindings {
+    private final ObjectMapper mapper;
+    private final byte[] actorPaths;
     private final Serialization serialization;
 
     /** For a class without a serializer, Pekko would search its bindings and throw at each message. */
@@ -32,12 +44,87 @@ final class BoundTypes {
 
     private record Binding(Class<?> type, int serializer) {}
 
-    BoundTypes(final Serialization serialization) {
-        this.serialization = serialization;
+    BoundTypes(final ActorSystem<?> system) {
+        serialization = SerializationExtension.get(system);
+        mapper = JacksonObjectMapperProvider.get(Adapter.toClassic(system))
+                .getOrCreate("jackson-cbor", Optional.empty());
+        actorPaths = ("pekko://" + system.name() + "/").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public ObjectMapper mapper() {
+        return mapper;
+    }
+
+    @Override
+    public Optional<Envelope> write(final Object message) {
+        try {
+            return Optional.ofNullable(serializerOf(message.getClass())).map(by -> encodeBy(by, message));
+        } catch (final UnsendableMessageException e) {
+            // Pekko's remoting binds Optional, but can write it only if its content is bound too.
+            if (message instanceof Optional<?> || message instanceof scala.Option<?>) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private Envelope encodeBy(final Serializer serializer, final Object message) {
+        final byte[] content;
+        try {
+            content = serializer.toBinary(message);
+        } catch (final Exception e) { // Scala throws checked exceptions without declaring them
+            throw SerializedPayloads.unsendable(message, e.getMessage(), e);
+        }
+        if (!(message instanceof String || message instanceof byte[]) && contains(content, actorPaths)) {
+            throw new UnsendableMessageException(
+                    message.getClass().getName()
+                            + " cannot be sent: it contains an ActorRef, which is meaningless on another node",
+                    null);
+        }
+        return new Envelope(serializer.identifier(), Serializers.manifestFor(serializer, message), content);
+    }
+
+    private static boolean contains(final byte[] bytes, final byte[] wanted) {
+        for (int at = 0; at <= bytes.length - wanted.length; at++) {
+            if (bytes[at] == wanted[0] && Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public Optional<List<Function<Object, byte[]>>> keyFormsOf(final Class<?> keyClass) {
+        final Serializer serializer = serializerOf(keyClass);
+        if (serializer instanceof JacksonSerializer jackson) {
+            return Optional.of(formsOf(keyClass, jackson).keyWriters().stream()
+                    .<Function<Object, byte[]>>map(by -> key -> new Envelope(
+                                    jackson.identifier(),
+                                    jackson.manifest(key),
+                                    SerializedPayloads.bytesOf(by.get(), key))
+                            .toPayload())
+                    .toList());
+        }
+        // Java serialization is a setting, and Pekko's remoting binds Optional just by being on the class path.
+        final boolean isUnbound =
+                serializer == null || serializer instanceof JavaSerializer || Likeness.isOpaque(keyClass);
+        return isUnbound ? Optional.empty() : Optional.of(List.of());
+    }
+
+    @Override
+    public boolean isTooDeep(final Object message, final byte[] payload) {
+        return serializerOf(message.getClass()) instanceof JacksonSerializer jackson
+                && Nesting.isTooDeep(
+                        jackson.objectMapper().getFactory(),
+                        jackson.decompress(
+                                Envelope.read(ByteBuffer.wrap(payload).position(1))
+                                        .content()),
+                        0);
     }
 
     /** Null if there is none, or only Java serialization that is turned off. */
-    Serializer serializerOf(final Class<?> type) {
+    private Serializer serializerOf(final Class<?> type) {
         return serializers.computeIfAbsent(type, this::lookUp).orElse(null);
     }
 
@@ -58,7 +145,7 @@ final class BoundTypes {
     }
 
     /** Keys of such a class have the bytes that the serializer writes with Pekko's defaults, in a fixed order. */
-    JacksonForms formsOf(final Class<?> type, final JacksonSerializer serializer) {
+    private JacksonForms formsOf(final Class<?> type, final JacksonSerializer serializer) {
         final Format format = serializer instanceof JacksonCborSerializer ? Format.CBOR : Format.JSON;
         final ObjectMapper configured = serializer.objectMapper();
         return forms.computeIfAbsent(new Binding(type, serializer.identifier()), same -> {
@@ -77,8 +164,8 @@ final class BoundTypes {
         return NormalForms.addedTo(Mappers.withoutActorRefs(mapper));
     }
 
-    /** Reads an envelope that should contain an instance of the declared class. */
-    Object read(final Envelope envelope, final Class<?> declared) throws IOException {
+    @Override
+    public Object read(final Envelope envelope, final Class<?> declared) throws IOException {
         final Optional<Object> read = readInAnyForm(envelope, declared);
         if (read.isPresent()) {
             return read.get();
@@ -92,8 +179,8 @@ final class BoundTypes {
         return result.get();
     }
 
-    /** Like {@link #read}, but fails unless what is read provably has all that the envelope has. */
-    Object readWhole(final Envelope envelope, final Class<?> declared) throws IOException {
+    @Override
+    public Object readWhole(final Envelope envelope, final Class<?> declared) throws IOException {
         final Object read = read(envelope, declared);
         final Serializer writer = writerOf(envelope);
         if (read != null && writer instanceof JacksonSerializer jackson && !isScalaObject(envelope)) {

@@ -33,6 +33,19 @@ record Envelope(int serializer, String manifest, byte[] content) {
         return key instanceof byte[] bytes ? of(BYTE_ARRAYS, bytes) : Optional.empty();
     }
 
+    /** The reverse of {@link #ofPrimitive}; empty for the output of any other serializer. */
+    Optional<Object> primitive() {
+        final ByteBuffer buffer = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+        return switch (serializer) {
+            case STRINGS -> Optional.of(new String(content, StandardCharsets.UTF_8));
+            case LONGS -> Optional.of(buffer.getLong());
+            case INTEGERS -> Optional.of(buffer.getInt());
+            case BOOLEANS -> Optional.of(buffer.get() != 0);
+            case BYTE_ARRAYS -> Optional.of(content);
+            default -> Optional.empty();
+        };
+    }
+
     private static Optional<Envelope> of(final int serializer, final byte[] content) {
         return Optional.of(new Envelope(serializer, "", content));
     }

@@ -70,12 +70,13 @@ public final class FixedSettings {
     /** A mapper that has nothing of the application. */
     static ObjectMapper mapper(final Format format) {
         final ObjectMapper mapper = new ObjectMapper(format == Format.CBOR ? new CBORFactory() : new JsonFactory())
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .registerModules(
-                        PekkoJacksonModule$.MODULE$,
-                        new ParameterNamesModule(JsonCreator.Mode.PROPERTIES),
-                        new Jdk8Module(),
-                        new JavaTimeModule());
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        if (Libraries.HAS_PEKKO) {
+            // The array keeps the verifier from loading the class of the module.
+            mapper.registerModules(new Module[] {PekkoJacksonModule$.MODULE$});
+        }
+        mapper.registerModules(
+                new ParameterNamesModule(JsonCreator.Mode.PROPERTIES), new Jdk8Module(), new JavaTimeModule());
         scalaModule().ifPresent(mapper::registerModule);
         return imposedOn(mapper);
     }

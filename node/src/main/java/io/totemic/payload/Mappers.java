@@ -64,6 +64,9 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
 
     /** A copy that refuses actor references, which are meaningless outside their actor system. */
     static ObjectMapper withoutActorRefs(final ObjectMapper mapper) {
+        if (!Libraries.HAS_PEKKO) {
+            return mapper.copy();
+        }
         return mapper.copy()
                 .registerModule(new SimpleModule("totemic")
                         .addSerializer(ActorRef.class, new Refused<>())

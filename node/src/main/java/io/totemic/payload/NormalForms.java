@@ -88,7 +88,8 @@ final class NormalForms extends BeanSerializerModifier {
             final CollectionLikeType type,
             final BeanDescription bean,
             final JsonSerializer<?> usual) {
-        return type.isTypeOrSubTypeOf(scala.collection.Set.class)
+        return Libraries.HAS_SCALA
+                        && type.isTypeOrSubTypeOf(scala.collection.Set.class)
                         && !type.isTypeOrSubTypeOf(scala.collection.SortedSet.class)
                         && usual.getClass().getName().startsWith("com.fasterxml.jackson.module.scala.")
                 ? new Normalising(usual)
@@ -134,7 +135,7 @@ final class NormalForms extends BeanSerializerModifier {
             }
             return copy;
         }
-        if (value instanceof scala.collection.Set<?> set) {
+        if (Libraries.HAS_SCALA && value instanceof scala.collection.Set<?> set) {
             return CollectionConverters.asScala(new LinkedHashSet<>(inOrder(CollectionConverters.asJava(set))));
         }
         return sorted(value);

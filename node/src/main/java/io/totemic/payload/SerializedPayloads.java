@@ -17,7 +17,6 @@ import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +24,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.serialization.JavaSerializer;
-import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.Serializer;
-import org.apache.pekko.serialization.Serializers;
-import org.apache.pekko.serialization.jackson.JacksonObjectMapperProvider;
-import org.apache.pekko.serialization.jackson.JacksonSerializer;
 import org.slf4j.Logger;
 
 /**
@@ -49,10 +41,9 @@ import org.slf4j.Logger;
 @InternalApi
 public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
-    private static final byte CBOR = 1;
+    static final byte CBOR = 1;
     private static final byte SERIALIZED = Envelope.KIND;
     private static final byte[] EMPTY_OBJECT = {CBOR, (byte) 0xA0};
-    private static final String BINDING = "jackson-cbor";
 
     private static final String REMEDY = ". Declare the exact type, with its type arguments (PayloadType); make a"
             + " common supertype a sealed interface, or give it @JsonTypeInfo; or use a PayloadCodec";
@@ -60,18 +51,20 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private static final Logger CPG = NodeLoggers.get("totemic.CPG");
 
     private final JavaType type;
-    private final BoundTypes bound;
+    private final Bindings bound;
     private final JacksonForms forms;
     private final ObjectWriter writer;
     private final Supplier<ObjectWriter> configuredKeys;
     private final Supplier<ObjectWriter> earlierKeys;
     private final Supplier<ObjectWriter> formerKeys;
-    private final byte[] actorPaths;
 
     public SerializedPayloads(final ActorSystem<?> system, final PayloadType<T> named) {
-        bound = new BoundTypes(SerializationExtension.get(system));
-        final ObjectMapper configured =
-                JacksonObjectMapperProvider.get(Adapter.toClassic(system)).getOrCreate(BINDING, Optional.empty());
+        this(new BoundTypes(system), named);
+    }
+
+    SerializedPayloads(final Bindings bound, final PayloadType<T> named) {
+        this.bound = bound;
+        final ObjectMapper configured = bound.mapper();
         final Mappers mappers = Mappers.of(configured);
         type = mappers.values().constructType(named.type());
         writer = Mappers.writerOf(mappers.values(), type);
@@ -86,7 +79,6 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                 () -> fixed.get().keys(),
                 () -> fixed.get().plain(),
                 new Lazy<>(() -> Mappers.of(FixedSettings.imposedOn(configured)).keys()));
-        actorPaths = ("pekko://" + system.name() + "/").getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -115,7 +107,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         if (primitive.isPresent()) {
             return checked(key, primitive.get().toPayload());
         }
-        for (final Function<T, byte[]> form : fixedFormsOf(key.getClass())) {
+        for (final Function<Object, byte[]> form : fixedFormsOf(key.getClass())) {
             final Optional<byte[]> bytes = ifFaithful(form, key);
             if (bytes.isPresent()) {
                 return bytes.get();
@@ -142,27 +134,14 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     /** Empty for a class that only a serializer of its own can write. */
-    private List<Function<T, byte[]>> fixedFormsOf(final Class<?> keyClass) {
-        final Serializer serializer = bound.serializerOf(keyClass);
-        if (serializer instanceof JacksonSerializer jackson) {
-            return bound.formsOf(keyClass, jackson).keyWriters().stream()
-                    .<Function<T, byte[]>>map(by ->
-                            key -> new Envelope(jackson.identifier(), jackson.manifest(key), bytesOf(by.get(), key))
-                                    .toPayload())
-                    .toList();
-        }
-        // Java serialization is a setting, and Pekko's remoting binds Optional just by being on the class path.
-        final boolean isUnbound =
-                serializer == null || serializer instanceof JavaSerializer || Likeness.isOpaque(keyClass);
-        return !isUnbound
-                ? List.of()
-                : forms.keyWriters().stream()
-                        .<Function<T, byte[]>>map(by -> key -> encodeCbor(by.get(), key))
-                        .toList();
+    private List<Function<Object, byte[]>> fixedFormsOf(final Class<?> keyClass) {
+        return bound.keyFormsOf(keyClass).orElseGet(() -> forms.keyWriters().stream()
+                .<Function<Object, byte[]>>map(by -> key -> encodeCbor(by.get(), key))
+                .toList());
     }
 
     /** The key in this form, if it comes back whole and its copy has the same bytes. */
-    private Optional<byte[]> ifFaithful(final Function<T, byte[]> form, final T key) {
+    private Optional<byte[]> ifFaithful(final Function<Object, byte[]> form, final T key) {
         try {
             final byte[] bytes = form.apply(key);
             if (isTooDeep(key, bytes)) {
@@ -273,13 +252,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         if (payload[0] == CBOR) {
             return Nesting.isTooDeep(writer.getFactory(), payload, 1);
         }
-        return bound.serializerOf(message.getClass()) instanceof JacksonSerializer jackson
-                && Nesting.isTooDeep(
-                        jackson.objectMapper().getFactory(),
-                        jackson.decompress(
-                                Envelope.read(ByteBuffer.wrap(payload).position(1))
-                                        .content()),
-                        0);
+        return bound.isTooDeep(message, payload);
     }
 
     private byte[] checked(final T message, final byte[] payload) {
@@ -326,19 +299,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     private byte[] write(final ObjectWriter by, final T message) {
-        final Serializer serializer = bound.serializerOf(message.getClass());
-        if (serializer == null) {
-            return encodeCbor(by, message);
-        }
-        try {
-            return encodeBy(serializer, message);
-        } catch (final UnsendableMessageException e) {
-            // Pekko's remoting binds Optional, but can write it only if its content is bound too.
-            if (message instanceof Optional<?> || message instanceof scala.Option<?>) {
-                return encodeCbor(by, message);
-            }
-            throw e;
-        }
+        return bound.write(message).map(Envelope::toPayload).orElseGet(() -> encodeCbor(by, message));
     }
 
     private static byte[] encodeCbor(final ObjectWriter by, final Object message) {
@@ -346,7 +307,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         return ByteBuffer.allocate(1 + cbor.length).put(CBOR).put(cbor).array();
     }
 
-    private static byte[] bytesOf(final ObjectWriter by, final Object message) {
+    static byte[] bytesOf(final ObjectWriter by, final Object message) {
         try {
             return by.writeValueAsBytes(message);
         } catch (final JsonProcessingException e) {
@@ -356,8 +317,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
     }
 
-    private static UnsendableMessageException unsendable(
-            final Object message, final String why, final Exception cause) {
+    static UnsendableMessageException unsendable(final Object message, final String why, final Exception cause) {
         if (Nesting.isCauseOf(cause) && Obstacles.in(message).isEmpty()) {
             return Nesting.refusal(message);
         }
@@ -366,31 +326,6 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                 message.getClass().getName() + " cannot be sent: "
                         + (isReference ? why : Obstacles.in(message).orElse(why)),
                 cause);
-    }
-
-    private byte[] encodeBy(final Serializer serializer, final T message) {
-        final byte[] content;
-        try {
-            content = serializer.toBinary(message);
-        } catch (final Exception e) { // Scala throws checked exceptions without declaring them
-            throw unsendable(message, e.getMessage(), e);
-        }
-        if (!(message instanceof String || message instanceof byte[]) && contains(content, actorPaths)) {
-            throw new UnsendableMessageException(
-                    message.getClass().getName()
-                            + " cannot be sent: it contains an ActorRef, which is meaningless on another node",
-                    null);
-        }
-        return new Envelope(serializer.identifier(), Serializers.manifestFor(serializer, message), content).toPayload();
-    }
-
-    private static boolean contains(final byte[] bytes, final byte[] wanted) {
-        for (int at = 0; at <= bytes.length - wanted.length; at++) {
-            if (bytes[at] == wanted[0] && Arrays.equals(bytes, at, at + wanted.length, wanted, 0, wanted.length)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override
