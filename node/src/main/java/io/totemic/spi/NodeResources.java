@@ -6,6 +6,7 @@ package io.totemic.spi;
 
 import io.totemic.budget.StateBudget;
 import io.totemic.calls.NodeUsers;
+import io.totemic.calls.OpenStates;
 import io.totemic.calls.Openers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 public final class NodeResources {
     private final NodeUsers users = new NodeUsers();
     private final Openers openers = new Openers();
+    private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
     private final StateBudget budget = new StateBudget();
     private final ReplicaRegistry registry = new ReplicaRegistry(budget);
@@ -87,6 +89,11 @@ public final class NodeResources {
     /** What opens each durable state only once. */
     public Openers openers() {
         return openers;
+    }
+
+    /** The maps and lock tables that are open on this node. */
+    public OpenStates openStates() {
+        return openStates;
     }
 
     /** Stores the lives of the replicas on this node. */

@@ -18,7 +18,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.Done;
@@ -29,14 +28,21 @@ import org.apache.pekko.actor.typed.ActorRef;
  * code. Whether the lock is held does not even depend on that actor: a grant counts only on the ring on which the table
  * has confirmed it, and the ring loop itself ends the lease of that ring and the membership of the table.
  */
-final class Caller {
+final class Caller implements LockGrant {
     /**
      * What a table has confirmed a grant under.
      *
      * @param isMember whether the table is still in its group
      * @param absence the last absence of its replica before the grant
+     * @param admitsClients whether all members of the ring wait for the leases of clients
      */
-    record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember, Absences absences, long absence) {
+    record Tenure(
+            QuorumLease lease,
+            RingId ring,
+            AtomicBoolean isMember,
+            Absences absences,
+            long absence,
+            boolean admitsClients) {
         boolean isInForce() {
             return lease.isHeldOn(ring) && isMember.get() && !absences.hasBegunAfter(absence);
         }
@@ -48,7 +54,7 @@ final class Caller {
     final CompletableFuture<Mode> wanted = new CompletableFuture<>();
 
     // For threads that block. The table completes these itself, so they carry no callbacks of the application.
-    final CompletableFuture<Done> over = new CompletableFuture<>();
+    private final CompletableFuture<Done> over = new CompletableFuture<>();
     private final CompletableFuture<Done> downgradeOver = new CompletableFuture<>();
 
     private final ActorRef<Command> table;
@@ -83,22 +89,24 @@ final class Caller {
         this.call = call;
     }
 
-    String key() {
+    @Override
+    public String key() {
         return key;
     }
 
-    boolean isHeld() {
+    @Override
+    public boolean isHeld() {
         final Tenure confirmed = tenure;
         return confirmed != null && !isReleased.get() && !calls.isRefusing() && confirmed.isInForce();
     }
 
-    /** The token of the last grant, which a downgrade makes greater. */
-    Place token() {
+    @Override
+    public Place token() {
         return token;
     }
 
-    /** Which grant this is, counting those after a suspension; 0 while there is none. */
-    int grant() {
+    @Override
+    public int grant() {
         return tenure == null ? 0 : grants.get();
     }
 
@@ -107,31 +115,38 @@ final class Caller {
         return tenure;
     }
 
-    boolean isLost() {
+    @Override
+    public boolean isLost() {
         return isLost;
     }
 
-    /** Sets what the table runs after each event, which must only pass the news on. */
-    void onChange(final Runnable action) {
+    @Override
+    public void onChange(final Runnable action) {
         onChange = action;
     }
 
-    /** Releases the lock, or withdraws the request. */
-    void release() {
+    @Override
+    public void release() {
         if (!isReleased.getAndSet(true)) {
             table.tell(new Withdraw(this));
         }
     }
 
-    /** Shares the lock from now on. Completes when readers are admitted, or when that will take longer. */
-    Future<Done> downgrade() {
+    @Override
+    public CompletableFuture<Done> downgrade() {
         isDowngrading = true;
         table.tell(new TableSignal.Downgrade(this));
         return CompletableFuture.anyOf(downgradeOver, over).thenApply(either -> Done.getInstance());
     }
 
-    boolean isReleased() {
+    @Override
+    public boolean isReleased() {
         return isReleased.get();
+    }
+
+    @Override
+    public CompletableFuture<Done> whenOver() {
+        return over;
     }
 
     // Called by the table.

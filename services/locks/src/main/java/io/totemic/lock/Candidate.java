@@ -4,11 +4,13 @@
  */
 package io.totemic.lock;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.calls.Refresh;
 import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
@@ -18,53 +20,58 @@ import org.slf4j.Logger;
  *
  * <p>Safe from any thread.
  */
-final class Candidate {
-    static final String KEY = "leader";
+@InternalApi
+public final class Candidate {
+    /** Prefix of the names of the lock tables of elections. */
+    public static final String TABLE_PREFIX = "totemic.leader/";
+
+    public static final String KEY = "leader";
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
-    private final Locks locks;
+    private final Consumer<Consumer<LockGrant>> request;
 
     private final LeaderElection.Listener listener;
     private final Refresh refresh;
-    private volatile Locks.Held held;
-    private volatile Locks.Held resigned;
+    private volatile LockGrant held;
+    private volatile LockGrant resigned;
 
     /** The grant under which the listener leads; 0 if it does not. Used only by the task. */
     private int toldGrant;
 
-    Candidate(final Locks locks, final Executor callbacks, final LeaderElection.Listener listener) {
-        this.locks = locks;
+    /** {@code request} asks for the lock, and passes it on once it is granted. */
+    public Candidate(
+            final Consumer<Consumer<LockGrant>> request,
+            final Executor callbacks,
+            final LeaderElection.Listener listener) {
+        this.request = request;
         refresh = new Refresh(callbacks, this::compare);
         this.listener = listener;
     }
 
-    /** Without a time limit, only a table that has ended refuses. */
-    void stand() {
-        locks.acquire(KEY, LockTable.Mode.EXCLUSIVE, null).thenAccept(attempt -> {
-            if (attempt instanceof Locks.Held granted) {
-                held = granted;
-                granted.caller().onChange(refresh::request);
-                refresh.request();
-            }
+    public void stand() {
+        request.accept(granted -> {
+            held = granted;
+            granted.onChange(refresh::request);
+            refresh.request();
         });
     }
 
-    Optional<Place> token() {
+    public Optional<Place> token() {
         return Optional.ofNullable(held)
                 .filter(now -> !now.equals(resigned) && now.isHeld())
-                .map(Locks.Held::token);
+                .map(LockGrant::token);
     }
 
-    void resign() {
-        final Locks.Held now = held;
-        if (now != null && now.caller().grant() != 0) {
+    public void resign() {
+        final LockGrant now = held;
+        if (now != null && now.grant() != 0) {
             resigned = now;
             refresh.request();
         }
     }
 
     private void compare() {
-        final Locks.Held now = held;
+        final LockGrant now = held;
         if (now == null) {
             return;
         }
@@ -78,15 +85,15 @@ final class Candidate {
         toldGrant = grantOf(now);
         if (toldGrant != 0) {
             call(() -> listener.onElected(now.token()));
-        } else if (now.equals(resigned) || now.caller().isLost()) {
+        } else if (now.equals(resigned) || now.isLost()) {
             held = null;
-            now.close();
+            now.release();
             stand();
         }
     }
 
-    private int grantOf(final Locks.Held lock) {
-        return lock.equals(resigned) ? 0 : lock.caller().grant();
+    private int grantOf(final LockGrant lock) {
+        return lock.equals(resigned) ? 0 : lock.grant();
     }
 
     private static void call(final Runnable method) {

@@ -7,9 +7,7 @@ package io.totemic.lock;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.Deadline;
 import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.Locks.Attempt;
-import io.totemic.lock.Locks.Held;
-import io.totemic.lock.Locks.NotHeld;
+import io.totemic.lock.ThreadLocks.Outcome;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -34,15 +32,15 @@ public final class FencedLock implements Lock {
 
     /** How a thread waits; {@code X} is what an interrupt makes it throw. */
     private interface Waiting<X extends Exception> {
-        Attempt request(Duration patience) throws X;
+        Outcome request(Duration patience) throws X;
 
         Hold.Standing confirm(Hold hold, Deadline deadline) throws X;
     }
 
     private final class Uninterruptibly implements Waiting<RuntimeException> {
         @Override
-        public Attempt request(final Duration patience) {
-            return locks.acquireBlocking(key, mode, patience).join();
+        public Outcome request(final Duration patience) {
+            return locks.await(key, mode, patience);
         }
 
         @Override
@@ -59,8 +57,8 @@ public final class FencedLock implements Lock {
         }
 
         @Override
-        public Attempt request(final Duration patience) throws InterruptedException {
-            return locks.tryLock(key, mode, patience);
+        public Outcome request(final Duration patience) throws InterruptedException {
+            return locks.awaitInterruptibly(key, mode, patience);
         }
 
         @Override
@@ -73,16 +71,16 @@ public final class FencedLock implements Lock {
         }
     }
 
-    private final Locks locks;
+    private final ThreadLocks locks;
     private final String key;
     private final Mode mode;
     private final boolean isReentryTimed;
 
-    FencedLock(final Locks locks, final String key, final Mode mode) {
+    FencedLock(final ThreadLocks locks, final String key, final Mode mode) {
         this(locks, key, mode, true);
     }
 
-    private FencedLock(final Locks locks, final String key, final Mode mode, final boolean isReentryTimed) {
+    private FencedLock(final ThreadLocks locks, final String key, final Mode mode, final boolean isReentryTimed) {
         this.isReentryTimed = isReentryTimed;
         this.locks = locks;
         this.key = key;
@@ -129,13 +127,13 @@ public final class FencedLock implements Lock {
         if (hold != null && !hold.isGivenUp()) {
             return enterAgain(hold, waiting, timeout);
         }
-        final Attempt attempt = waiting.request(timeout);
-        if (attempt instanceof Held held) {
-            locks.holdsOfThread().put(key, new Hold(held, mode, hold));
-        } else if (attempt instanceof NotHeld refused && (timeout == null || locks.isFinal(refused))) {
+        final Outcome attempt = waiting.request(timeout);
+        if (attempt instanceof ThreadLocks.Granted granted) {
+            locks.holdsOfThread().put(key, new Hold(granted.grant(), mode, hold));
+        } else if (attempt instanceof ThreadLocks.Refused refused && (timeout == null || refused.isFinal())) {
             throw refusal(refused.explanation());
         }
-        return attempt instanceof Held;
+        return attempt instanceof ThreadLocks.Granted;
     }
 
     private <X extends Exception> boolean enterAgain(final Hold hold, final Waiting<X> waiting, final Duration timeout)
@@ -196,7 +194,7 @@ public final class FencedLock implements Lock {
         if (!hold.isConfirmed()) {
             throw new LockLostException(hold.held());
         }
-        return hold.held().caller().token();
+        return hold.held().token();
     }
 
     /**
@@ -215,7 +213,7 @@ public final class FencedLock implements Lock {
         final boolean isHeld = hold.isConfirmed();
         if (!isHeld) {
             // Otherwise a lock that was only suspended would return to a thread that will never unlock it.
-            hold.held().close();
+            hold.held().release();
         }
         return isHeld;
     }

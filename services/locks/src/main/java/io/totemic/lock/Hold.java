@@ -27,13 +27,13 @@ final class Hold {
         LOST
     }
 
-    private final Locks.Held held;
+    private final LockGrant held;
     private final Map<Mode, Integer> entries = new EnumMap<>(Mode.class);
 
     /** An earlier grant that was given up, and that the thread has not left; null if there is none. */
     private Hold outer;
 
-    Hold(final Locks.Held held, final Mode mode, final Hold givenUpOrNull) {
+    Hold(final LockGrant held, final Mode mode, final Hold givenUpOrNull) {
         this.held = held;
         enter(mode);
         outer = givenUpOrNull;
@@ -60,7 +60,7 @@ final class Hold {
         return isLeft() ? outer : this;
     }
 
-    Locks.Held held() {
+    LockGrant held() {
         return held;
     }
 
@@ -82,14 +82,14 @@ final class Hold {
 
     /** Whether the lock was released although the thread has not left it, because the thread was told of a loss. */
     boolean isGivenUp() {
-        return held.caller().isReleased();
+        return held.isReleased();
     }
 
     /** Waits until the doubt is over, the time is over, or the thread is interrupted. */
     Standing await(final Deadline deadline) {
         // A lease begins and ends without an event, so this looks again and again.
         while (!held.isHeld()) {
-            if (held.caller().grant() == 0 || isGivenUp()) {
+            if (!held.isInDoubt() || isGivenUp()) {
                 return Standing.LOST;
             }
             if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
@@ -121,12 +121,12 @@ final class Hold {
 
     /** Releases the lock, and waits until the cluster has taken note of that, or cannot. */
     void release() {
-        held.caller().release();
-        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.caller().over);
+        held.release();
+        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.whenOver());
     }
 
     /** Shares the lock from now on, and waits in the same way. */
     void downgrade() {
-        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.caller().downgrade());
+        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.downgrade());
     }
 }

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
 /**
@@ -29,10 +30,7 @@ import org.apache.pekko.Done;
  *
  * <p>Safe from any thread.
  */
-public final class LeaderElection implements AutoCloseable {
-
-    /** Prefix of the names of the lock tables of elections. */
-    private static final String TABLE_PREFIX = "totemic.leader/";
+public final class LeaderElection implements Election {
 
     /**
      * Notified when this node begins and ceases to lead. The two methods are called in turns, one at a time,
@@ -58,9 +56,18 @@ public final class LeaderElection implements AutoCloseable {
 
     private LeaderElection(final TotemicNode totemic, final String name, final Listener listener) {
         this.totemic = totemic;
-        locks = Locks.open(totemic, TABLE_PREFIX + Objects.requireNonNull(name, "name"));
-        candidate = new Candidate(locks, totemic.services().callbacks(), listener);
+        locks = Locks.open(totemic, Candidate.TABLE_PREFIX + Objects.requireNonNull(name, "name"));
+        candidate = new Candidate(this::request, totemic.services().callbacks(), listener);
         candidate.stand();
+    }
+
+    /** Without a time limit, only a table that has ended refuses. */
+    private void request(final Consumer<LockGrant> onGranted) {
+        locks.acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, null).thenAccept(attempt -> {
+            if (attempt instanceof Locks.Held held) {
+                onGranted.accept(held.caller());
+            }
+        });
     }
 
     /** Makes this node a candidate until it is closed. Open an election once on each node. */
@@ -84,6 +91,7 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /** Whether this node certainly leads at this moment; see {@link #token}. */
+    @Override
     public boolean isLeader() {
         return token().isPresent();
     }
@@ -92,11 +100,15 @@ public final class LeaderElection implements AutoCloseable {
      * The fencing token, if this node certainly leads at this moment. Sends nothing. It is also empty while the quorum
      * lease of the node is not held, as after a pause of the process, of which a listener learns only later.
      */
+    @Override
     public Optional<Place> token() {
         return candidate.token();
     }
 
-    /** The node that leads or is about to, as far as this one knows. Empty without quorum. Not for exclusion. */
+    /**
+     * The node that leads or is about to, as far as this one knows; if a client leads, the node that acts for it. Empty
+     * without quorum. Not for exclusion.
+     */
     public CompletionStage<Optional<NodeId>> leader() {
         return locks.state(Candidate.KEY)
                 .thenApply(state -> state.holders().stream().findFirst().filter(node -> state.role() == Role.SERVING));
@@ -113,11 +125,13 @@ public final class LeaderElection implements AutoCloseable {
     }
 
     /** Whether this was closed. */
+    @Override
     public boolean isClosed() {
         return locks.isClosed();
     }
 
     /** Asks this node to let the next candidate lead, and to wait behind all others. No effect unless it leads. */
+    @Override
     public void resign() {
         candidate.resign();
     }

@@ -8,8 +8,9 @@ package io.totemic.lock;
 public final class LockLostException extends IllegalMonitorStateException {
     private static final long serialVersionUID = 1L;
 
-    LockLostException(final Locks.Held held) {
+    LockLostException(final LockGrant held) {
         super("lock " + held.key() + " with token " + held.token()
-                + " may have passed to others: its node has lost the ring or quorum, or is leaving or closed");
+                + " may have passed to others: its node has lost the ring or quorum, or is leaving or closed"
+                + (held instanceof Caller ? "" : ", or the client has lost its node"));
     }
 }

@@ -71,7 +71,8 @@ final class LockReplica<S, C, R> {
         this.onNews = onNews;
         final ActorRef<M> self = context.getSelf();
         final Function<RingWatch.Signal, M> forWatch = wrap.compose(ForWatch::new);
-        watch = new RingWatch<>(node, takeoverDelay, timers, forWatch);
+        final boolean expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
+        watch = new RingWatch<>(node, takeoverDelay, expectsClients, timers, forWatch);
         absences = new Absences(() -> self.tell(wrap.apply(new StoodAside<>())));
         final var props = DispatcherSelector.sameAsParent();
         client = new ReplicaClient<>(

@@ -86,7 +86,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     /** A request, either of an actor or of a caller. */
-    private record Claim(String key, ActorRef<Event> owner, Caller caller) {}
+    private record Claim(String key, ActorRef<Event> owner, Caller caller, boolean isOfClient) {}
 
     private final String name;
     private final TimerScheduler<Command> timers;
@@ -276,8 +276,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void onCall(final Call call) {
         final Caller caller = call.caller();
         if (ended.isEmpty()) {
-            caller.onAccepted(add(new Claim(caller.key(), null, caller), call.mode(), call.patience()));
-            if (call.isDeadline() && !call.patience().isZero() && isTimed(call.patience())) {
+            final boolean isOfClient = call.origin() == TableSignal.Origin.CLIENT;
+            caller.onAccepted(add(new Claim(caller.key(), null, caller, isOfClient), call.mode(), call.patience()));
+            if (call.origin() == TableSignal.Origin.PEKKO_LEASE
+                    && !call.patience().isZero()
+                    && isTimed(call.patience())) {
                 final long number = caller.number();
                 timers.startSingleTimer(number, new PatienceOver(number), call.patience());
             }
@@ -319,12 +322,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
         numbers.put(
                 acquire.key(),
-                add(new Claim(acquire.key(), acquire.owner(), null), acquire.mode(), acquire.patience()));
+                add(new Claim(acquire.key(), acquire.owner(), null, false), acquire.mode(), acquire.patience()));
     }
 
     private long add(final Claim claim, final Mode mode, final Duration patience) {
         final boolean isPatient = patience == null || !patience.isZero();
-        final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, effects);
+        final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, claim.isOfClient, effects);
         claims.put(number, claim);
         if (isTimed(patience)) {
             final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
@@ -364,8 +367,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private boolean canDowngrade() {
+        return ringHas(Capability.LOCK_DOWNGRADES);
+    }
+
+    private boolean ringHas(final Capability capability) {
         return replica.observed()
-                .filter(now -> now.capabilities().has(Capability.LOCK_DOWNGRADES))
+                .filter(now -> now.capabilities().has(capability))
                 .isPresent();
     }
 
@@ -392,6 +399,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 final Effects<TableEffect> compared = new Effects<>();
                 requests.onCanDowngrade(canDowngrade());
                 requests.onState(view.state(), view.place(), view.self(), compared);
+                watch.onClientLost(view.state().clientLostAt());
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
                 }
@@ -399,7 +407,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 compared.drainTo(effects::add);
                 final long absence = replica.observed().orElseThrow().ownAbsences();
                 if (tenure == null || !tenure.ring().equals(view.ring()) || tenure.absence() != absence) {
-                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, replica.absences, absence);
+                    tenure = new Caller.Tenure(
+                            watch.lease(),
+                            view.ring(),
+                            isMember,
+                            replica.absences,
+                            absence,
+                            ringHas(Capability.CLIENT_LOCKS));
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));

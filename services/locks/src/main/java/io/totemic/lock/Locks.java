@@ -19,9 +19,7 @@ import io.totemic.lock.TableSignal.Close;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +46,18 @@ public final class Locks implements AutoCloseable {
     private final PendingCalls calls = new PendingCalls();
     private final AtomicBoolean hasTableEnded = new AtomicBoolean();
     private final Runnable onClose;
-    private final ThreadLocal<Map<String, Hold>> holds = ThreadLocal.withInitial(HashMap::new);
+    private final ThreadLocks ofThreads = new ThreadLocks() {
+        @Override
+        protected ThreadLocks.Outcome await(final String key, final Mode mode, final Duration timeout) {
+            return outcomeOf(acquireBlocking(key, mode, timeout).join());
+        }
+
+        @Override
+        protected ThreadLocks.Outcome awaitInterruptibly(final String key, final Mode mode, final Duration timeout)
+                throws InterruptedException {
+            return outcomeOf(tryLock(key, mode, timeout));
+        }
+    };
 
     /** The locks of the table on this node. Keep this object as long as the table. */
     public Locks(final ActorRef<Command> table) {
@@ -74,9 +83,14 @@ public final class Locks implements AutoCloseable {
     public static Locks open(final TotemicNode totemic, final String name) {
         final Runnable onClose =
                 totemic.services().registry().expect(LockTable.GROUP_PREFIX + Objects.requireNonNull(name, "name"));
-        return new Locks(
+        final Locks locks = new Locks(
                 totemic.services().spawn(LockTable.create(totemic, name), "totemic-locks", ReplicaDispatcher.PROPS),
                 onClose);
+        totemic.services()
+                .resources()
+                .openStates()
+                .add(LockTable.GROUP_PREFIX + name, locks, locks.calls.whenStopped());
+        return locks;
     }
 
     /** What became of a request for a lock. */
@@ -202,7 +216,7 @@ public final class Locks implements AutoCloseable {
      * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
      */
     public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
-        return acquire(key, mode, patience, false);
+        return acquire(key, mode, patience, TableSignal.Origin.APPLICATION);
     }
 
     /**
@@ -211,11 +225,11 @@ public final class Locks implements AutoCloseable {
      */
     @InternalApi
     public CompletionStage<Attempt> acquireWithin(final String key, final Mode mode, final Duration timeout) {
-        return acquire(key, mode, Objects.requireNonNull(timeout, "timeout"), true);
+        return acquire(key, mode, Objects.requireNonNull(timeout, "timeout"), TableSignal.Origin.PEKKO_LEASE);
     }
 
     private CompletionStage<Attempt> acquire(
-            final String key, final Mode mode, final Duration patience, final boolean isDeadline) {
+            final String key, final Mode mode, final Duration patience, final TableSignal.Origin origin) {
         LockTable.check(key, patience);
         Objects.requireNonNull(mode, "mode");
         final Grant<Attempt> grant = new Grant<>(dropped -> {
@@ -223,14 +237,15 @@ public final class Locks implements AutoCloseable {
                 held.close();
             }
         });
-        return calls.call(grant, 0, Locks::unanswered, call -> send(call, key, mode, patience, isDeadline));
+        return calls.call(grant, 0, Locks::unanswered, call -> send(call, key, mode, patience, origin));
     }
 
     /** The same for a thread that goes on to wait for the answer. The table itself completes the future. */
     CompletableFuture<Attempt> acquireBlocking(final String key, final Mode mode, final Duration patience) {
         LockTable.check(key, patience);
         Objects.requireNonNull(mode, "mode");
-        return calls.callBlockingWithoutLimit(Locks::unanswered, call -> send(call, key, mode, patience, false));
+        return calls.callBlockingWithoutLimit(
+                Locks::unanswered, call -> send(call, key, mode, patience, TableSignal.Origin.APPLICATION));
     }
 
     private static Attempt unanswered(final PendingCalls.Cause cause, final String explanation) {
@@ -242,14 +257,27 @@ public final class Locks implements AutoCloseable {
             final String key,
             final Mode mode,
             final Duration patience,
-            final boolean isDeadline) {
+            final TableSignal.Origin origin) {
         final Caller caller = new Caller(table, key, calls, call, hasTableEnded);
         call.reply().onAbandoned(caller::release);
-        table.tell(new TableSignal.Call(caller, mode, patience, isDeadline));
+        table.tell(new TableSignal.Call(caller, mode, patience, origin));
+    }
+
+    /** Requests a lock for a client. The table itself completes the future. */
+    CompletableFuture<Attempt> acquireForClient(final String key, final Mode mode, final Duration patience) {
+        LockTable.check(key, patience);
+        return calls.callBlockingWithoutLimit(
+                Locks::unanswered, call -> send(call, key, mode, patience, TableSignal.Origin.CLIENT));
+    }
+
+    private ThreadLocks.Outcome outcomeOf(final Attempt attempt) {
+        return attempt instanceof NotHeld refused
+                ? new ThreadLocks.Refused(refused.explanation(), isFinal(refused))
+                : new ThreadLocks.Granted(((Held) attempt).caller());
     }
 
     /** Whether the request was refused because no lock will ever be granted here again. */
-    boolean isFinal(final NotHeld refused) {
+    private boolean isFinal(final NotHeld refused) {
         return refused.reason() == Reason.NOT_SERVING && (isClosed() || hasTableEnded.get());
     }
 
@@ -280,14 +308,7 @@ public final class Locks implements AutoCloseable {
 
     /** The same, with a read lock that threads on any nodes share. */
     public FencedReadWriteLock readWriteLock(final String key) {
-        LockTable.check(key, null);
-        return new FencedReadWriteLock(
-                new FencedLock(this, key, Mode.SHARED), new FencedLock(this, key, Mode.EXCLUSIVE));
-    }
-
-    /** What the current thread has entered, by key. */
-    Map<String, Hold> holdsOfThread() {
-        return holds.get();
+        return ofThreads.readWriteLock(key);
     }
 
     /** What this node knows of a lock. Sends nothing to other nodes. */

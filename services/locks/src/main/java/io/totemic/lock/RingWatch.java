@@ -13,6 +13,7 @@ import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import java.time.Duration;
@@ -71,6 +72,7 @@ final class RingWatch<M> {
     private final TimerScheduler<M> timers;
     private final Function<Signal, M> wrap;
     private final Duration givenDelay;
+    private final boolean expectsClients;
     private final Absentees absentees = new Absentees();
     private Role role;
     private RingId viewRing;
@@ -90,14 +92,21 @@ final class RingWatch<M> {
     /** Also holds on a later ring whose members cannot say it. */
     private long takeoverNs;
 
+    private Place clientLostAt = Place.NONE;
+
+    /** Until when a client may have a lease on a lock that it has lost. */
+    private long clientLeasesEndNs;
+
     /** With this takeover delay; null for that of the node, which a reload may change. */
     RingWatch(
             final TotemicNode node,
             final Duration givenDelay,
+            final boolean expectsClients,
             final TimerScheduler<M> timers,
             final Function<Signal, M> wrap) {
         this.node = node;
         this.givenDelay = givenDelay;
+        this.expectsClients = expectsClients;
         this.timers = timers;
         this.wrap = wrap;
     }
@@ -127,6 +136,18 @@ final class RingWatch<M> {
     void onReplicaAside() {
         absentees.onReplicaAside();
         awaitPast();
+    }
+
+    /** A client has lost a lock at this place. It does not end with its node, so a last will says nothing about it. */
+    void onClientLost(final Place at) {
+        if (!at.equals(clientLostAt) && !at.equals(Place.NONE)) {
+            awaitClients();
+        }
+        clientLostAt = at;
+    }
+
+    private void awaitClients() {
+        clientLeasesEndNs = lease().nowNs() + Math.max(ProxyLock.LEASE_MAX.toNanos(), delay().toNanos());
     }
 
     void on(final Signal signal) {
@@ -208,7 +229,7 @@ final class RingWatch<M> {
             return false;
         }
         takeover().ifPresent(known -> takeoverNs = known.atNs());
-        final long untilTakeoverNs = takeoverNs - lease().nowNs();
+        final long untilTakeoverNs = Math.max(takeoverNs, clientLeasesEndNs) - lease().nowNs();
         if (untilTakeoverNs > 0) {
             timers.startSingleTimer(
                     TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(untilTakeoverNs));
@@ -281,6 +302,10 @@ final class RingWatch<M> {
         if (!isContinued) {
             awaitPast();
         } else {
+            if (!hasServed && !gone.isEmpty() && givenDelay == null) {
+                // The lost nodes may have been the only ones that knew of their clients.
+                awaitClients();
+            }
             lostSinceVerdict = lostSinceVerdict.plus(gone);
             for (final NodeId each : gone) {
                 timers.startSingleTimer(each, wrap.apply(new Waited(each)), delay());
@@ -291,8 +316,11 @@ final class RingWatch<M> {
 
     private void awaitPast() {
         if (!hasSeenOthers && node.services().primaryRule().votes().keySet().equals(Set.of(node.self()))) {
-            // The only node of a cluster has nobody to wait for.
+            // The only node of a cluster has nobody to wait for, except the clients that it had before a restart.
             absentees.onPastWaited();
+            if (expectsClients) {
+                clientLeasesEndNs = lease().nowNs() + ProxyLock.LEASE_MAX.toNanos();
+            }
         } else {
             hasSeenOthers = true;
             timers.startSingleTimer(

@@ -17,8 +17,16 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The messages that the actor of a lock table receives from its own parts and from its node. */
 sealed interface TableSignal extends LockTable.Command {
 
-    /** With {@code isDeadline}, the request ends with its patience, even if the table is starting. */
-    record Call(Caller caller, Mode mode, Duration patience, boolean isDeadline) implements TableSignal {}
+    /** Who makes a request. */
+    enum Origin {
+        APPLICATION,
+        /** The request ends with its patience, even if the table is starting. */
+        PEKKO_LEASE,
+        /** A process that can outlive this node. */
+        CLIENT
+    }
+
+    record Call(Caller caller, Mode mode, Duration patience, Origin origin) implements TableSignal {}
 
     record Withdraw(Caller caller) implements TableSignal {}
 

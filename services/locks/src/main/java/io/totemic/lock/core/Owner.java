@@ -12,4 +12,11 @@ import io.totemic.protocol.group.GroupMember;
  * @param replica the replica on its node
  * @param requestNumber number of its request, counted from the start of that replica
  */
-public record Owner(GroupMember replica, long requestNumber) {}
+public record Owner(GroupMember replica, long requestNumber) {
+    /** Marks the number of a client's request. All builds store and send the mark as a part of that number. */
+    static final long OF_CLIENT = 1L << 62;
+
+    boolean isClient() {
+        return (requestNumber & OF_CLIENT) != 0;
+    }
+}

@@ -98,7 +98,17 @@ public final class TableRequests {
      */
     public long onAcquire(
             final String key, final boolean isShared, final boolean isPatient, final Effects<TableEffect> out) {
-        final long number = ++numbers;
+        return onAcquire(key, isShared, isPatient, false, out);
+    }
+
+    /** The same for an owner that may be a client. */
+    public long onAcquire(
+            final String key,
+            final boolean isShared,
+            final boolean isPatient,
+            final boolean isOfClient,
+            final Effects<TableEffect> out) {
+        final long number = ++numbers | (isOfClient ? Owner.OF_CLIENT : 0);
         requests.put(number, new Request(key, isShared, isPatient));
         if (isInForce) {
             compare(number, out);
@@ -162,7 +172,7 @@ public final class TableRequests {
         final Request request = requests.get(number);
         final boolean isDelayed = request != null
                 && request.stage == Stage.WAITING
-                && (isStarting() || (number <= lastDelayed && isAnswerExpected(request)));
+                && (isStarting() || ((number & ~Owner.OF_CLIENT) <= lastDelayed && isAnswerExpected(request)));
         if (isDelayed) {
             request.isPatient = false;
         } else {

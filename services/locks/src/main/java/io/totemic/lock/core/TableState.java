@@ -41,7 +41,7 @@ public final class TableState {
 
     /** The table without locks, before its first life. */
     public static final TableState EMPTY =
-            new TableState(TreePMap.empty(), Weight.NONE, 0, Place.NONE, 0, LastChanges.UNKNOWN);
+            new TableState(TreePMap.empty(), Weight.NONE, 0, Place.NONE, 0, LastChanges.UNKNOWN, Place.NONE);
 
     /** What became of a request. */
     public enum Outcome {
@@ -70,6 +70,7 @@ public final class TableState {
     private final Place pastUntil;
     private final int contested;
     private final LastChanges recent;
+    private final Place clientLostAt;
 
     private TableState(
             final TreePMap<String, LockQueue> queues,
@@ -77,13 +78,15 @@ public final class TableState {
             final long life,
             final Place pastUntil,
             final int contested,
-            final LastChanges recent) {
+            final LastChanges recent,
+            final Place clientLostAt) {
         this.queues = queues;
         this.weight = weight;
         this.life = life;
         this.pastUntil = pastUntil;
         this.contested = contested;
         this.recent = recent;
+        this.clientLostAt = clientLostAt;
     }
 
     /** Number of locks that somebody holds or has lost. */
@@ -170,6 +173,11 @@ public final class TableState {
         return !pastUntil.equals(Place.NONE);
     }
 
+    /** The last place at which a client lost a lock with its node; {@link Place#NONE} once that loss is settled. */
+    public Place clientLostAt() {
+        return clientLostAt;
+    }
+
     /** What may have changed after {@code seen}; null if everything may have. */
     List<LastChanges.Touched> changedSince(final Place seen) {
         return recent.since(seen);
@@ -229,9 +237,12 @@ public final class TableState {
     /** The table without the owners at replicas that have not stayed. */
     public TableState retain(final SortedSet<GroupMember> stayed, final Place now) {
         final TableState all = replaceAll(queue -> queue.retain(owner -> stayed.contains(owner.replica()), now), now);
-        return all.life == now.life()
-                ? all
-                : new TableState(all.queues, all.weight, now.life(), now, all.contested, all.recent);
+        final boolean isClientLost = queues.values().stream()
+                .flatMap(queue -> queue.line().holderStream())
+                .anyMatch(owner -> owner.isClient() && !stayed.contains(owner.replica()));
+        final Place past = life == now.life() ? pastUntil : now;
+        return new TableState(
+                all.queues, all.weight, now.life(), past, all.contested, all.recent, isClientLost ? now : clientLostAt);
     }
 
     /** The table when all holders that were lost up to {@code until} have certainly stopped. */
@@ -244,7 +255,8 @@ public final class TableState {
                 life,
                 isPastOver ? Place.NONE : pastUntil,
                 all.contested,
-                LastChanges.none(now));
+                LastChanges.none(now),
+                clientLostAt.compareTo(until) <= 0 ? Place.NONE : clientLostAt);
     }
 
     private interface Change {
@@ -263,7 +275,8 @@ public final class TableState {
         for (final Map.Entry<String, LockQueue> each : changed) {
             all = all.with(each.getKey(), each.getValue(), recent);
         }
-        return new TableState(all.queues, all.weight, life, pastUntil, all.contested, LastChanges.none(now));
+        return new TableState(
+                all.queues, all.weight, life, pastUntil, all.contested, LastChanges.none(now), clientLostAt);
     }
 
     private TableState after(final String key, final Owner owner, final LockQueue after, final Place now) {
@@ -282,7 +295,8 @@ public final class TableState {
                 life,
                 pastUntil,
                 contested - contested(before) + contested(after),
-                changes);
+                changes,
+                clientLostAt);
     }
 
     private static int contested(final LockQueue queue) {
@@ -305,10 +319,16 @@ public final class TableState {
 
     /** A table that was received. */
     static TableState received(final Map<String, LockQueue> queues, final long life, final Place pastUntil) {
-        TableState all = new TableState(TreePMap.empty(), Weight.NONE, life, pastUntil, 0, LastChanges.UNKNOWN);
+        TableState all =
+                new TableState(TreePMap.empty(), Weight.NONE, life, pastUntil, 0, LastChanges.UNKNOWN, Place.NONE);
         for (final Map.Entry<String, LockQueue> each : queues.entrySet()) {
             all = all.with(each.getKey(), each.getValue(), LastChanges.UNKNOWN);
         }
-        return new TableState(all.queues, all.weight, life, pastUntil, all.contested, LastChanges.UNKNOWN);
+        // The sender does not say who the lost holders were, so any of them may be a client.
+        final Place lastLoss = queues.values().stream()
+                .map(LockQueue::lostAt)
+                .max(Place::compareTo)
+                .orElse(Place.NONE);
+        return new TableState(all.queues, all.weight, life, pastUntil, all.contested, LastChanges.UNKNOWN, lastLoss);
     }
 }

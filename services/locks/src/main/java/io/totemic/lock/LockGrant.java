@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.replicated.Place;
+import java.util.concurrent.Future;
+
+/** A lock that was granted, on a node or to a client. Safe from any thread. */
+@InternalApi
+public interface LockGrant {
+    String key();
+
+    /** The token of the last grant, which a downgrade makes greater. */
+    Place token();
+
+    boolean isHeld();
+
+    /** Which grant this is, counting those after a suspension; 0 while there is none. */
+    int grant();
+
+    /** Whether a lock that is not held now is worth waiting for, because it may be confirmed in a moment. */
+    default boolean isInDoubt() {
+        return grant() != 0;
+    }
+
+    boolean isLost();
+
+    boolean isReleased();
+
+    void release();
+
+    /** Completes when the cluster has taken note of the release, or cannot. */
+    Future<?> whenOver();
+
+    /** Shares the lock from now on. Completes when readers are admitted, or when that will take longer. */
+    Future<?> downgrade();
+
+    /** Sets what runs after each change, and must only pass the news on. */
+    void onChange(Runnable action);
+}
