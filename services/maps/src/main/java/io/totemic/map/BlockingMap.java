@@ -18,25 +18,26 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * See {@link ReplicatedMap#asMap}. A change that does not depend on the value is one command; the others are
  * {@link Update}s.
  */
 final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {
-    private final MapCalls<K, V> calls;
+    private final Supplier<BlockingCall<K, V>> calls;
 
-    BlockingMap(final MapCalls<K, V> calls) {
+    BlockingMap(final Supplier<BlockingCall<K, V>> calls) {
         this.calls = calls;
     }
 
     BlockingCall<K, V> call() {
-        return new BlockingCall<>(calls);
+        return calls.get();
     }
 
     @Override
     public int size() {
-        return call().read().size();
+        return call().size();
     }
 
     @Override
@@ -150,7 +151,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         final BlockingCall<K, V> call = call();
         final EncodedKey encoded = keyOf(call, key);
         // Readers of an entry that exists do not wait for each other.
-        final Optional<Stored> present = encoded.in(call.read().state());
+        final Optional<Stored> present = call.find(encoded);
         return present.isPresent()
                 ? call.codec().value(present.get())
                 : call.update(
@@ -215,7 +216,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
     }
 
     private Optional<Stored> find(final BlockingCall<K, V> call, final Object key) {
-        return ifStorable(call, key).flatMap(encoded -> encoded.in(call.read().state()));
+        return ifStorable(call, key).flatMap(call::find);
     }
 
     private boolean has(final BlockingCall<K, V> call, final Stored entry, final Object value) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapState;
 import io.totemic.map.core.Stored;
@@ -23,9 +24,10 @@ import java.util.stream.Stream;
  * @param former those of a build without capability 11; null if they are the same
  * @param isExact whether this stands for the one entry under {@code bytes}, however those are spelled
  */
-record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean isExact) {
+@InternalApi
+public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean isExact) {
     /** For the entry under these bytes. */
-    static EncodedKey exactly(final Bytes stored) {
+    public static EncodedKey exactly(final Bytes stored) {
         return new EncodedKey(stored, null, null, true);
     }
 
@@ -54,7 +56,7 @@ record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean isExact) 
     }
 
     /** The entry of the key; the latest one if it has several. */
-    Optional<Stored> in(final MapState state) {
+    public Optional<Stored> in(final MapState state) {
         return isPlainIn(state)
                 ? Optional.ofNullable(state.entries().get(bytes))
                 : storedIn(state).stream().findFirst().map(key -> state.entries()

@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.map.core.Change;
 import java.util.List;
 
@@ -14,20 +15,31 @@ import java.util.List;
  * @param wantsFormer whether the caller needs the entry that was under the first key
  * @param hasChosenVersions whether the application has named the versions in the conditions, and with them one of the
  *     entries of a key that has several
+ * @param session the session of the client that writes; 0 for the node itself
  */
-record EncodedWrites(List<Change> changes, List<EncodedKey> keys, boolean wantsFormer, boolean hasChosenVersions) {
+@InternalApi
+public record EncodedWrites(
+        List<Change> changes, List<EncodedKey> keys, boolean wantsFormer, boolean hasChosenVersions, long session) {
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
+
+    EncodedWrites(
+            final List<Change> changes,
+            final List<EncodedKey> keys,
+            final boolean wantsFormer,
+            final boolean hasChosenVersions) {
+        this(changes, keys, wantsFormer, hasChosenVersions, 0);
+    }
 
     static EncodedWrites of(final EncodedKey key, final Change change) {
         return new EncodedWrites(List.of(change), List.of(key), false, false);
     }
 
     EncodedWrites wantingFormer() {
-        return new EncodedWrites(changes, keys, true, hasChosenVersions);
+        return new EncodedWrites(changes, keys, true, hasChosenVersions, session);
     }
 
-    long bytes() {
+    public long bytes() {
         long bytes = 0;
         for (final Change change : changes) {
             bytes += bytesOf(change);

@@ -82,6 +82,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final MapLimit limit;
     private final RememberedEntries<K, V> remembered;
     private final Sender sender;
+    private final SessionEntries sessions = new SessionEntries();
     private final Turns<K, V> turns;
     private final WriteGate<K, V> gate;
     private final Updates<K, V> updates;
@@ -135,7 +136,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         final SchedulerClock clock = SchedulerClock.of(context.getSystem());
 
         remembered = new RememberedEntries<>(timers, replica);
-        sender = new Sender(replica, () -> role, limit, remembered, codec.hasSpellings());
+        sender = new Sender(replica, () -> role, limit, remembered, sessions, codec.hasSpellings());
         turns = new Turns<>(timers);
         gate = new WriteGate<>(timers, timeout, turns, reads);
         updates = new Updates<>(
@@ -223,6 +224,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
         } else if (message instanceof MapSignal.ForgetDue<K, V>) {
             remembered.onDue();
+        } else if (message instanceof MapSignal.Evict<K, V> evict) {
+            readInOrder(
+                    reply -> evict.client().accept(reply instanceof Snapshot<K, V> map && evict(evict.session(), map)));
         } else if (message instanceof Close<K, V>) {
             replica.closing().begin();
         } else if (message instanceof Destroy<K, V> destroy) {
@@ -233,6 +237,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             replica.closing().handOver();
         }
         return replica.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private boolean evict(final long session, final Snapshot<K, V> map) {
+        return capabilities.has(Capability.CLIENT_LOCKS)
+                && sessions.evict(session, map, removal -> sender.send(removal, null, false, outcome -> {}));
     }
 
     private void offerForReads(final ReadAnswered<K, V> answered) {
@@ -333,6 +342,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
             capabilities = observation.capabilities();
             limit.onStarted();
+            sessions.onView(view);
 
             updates.onObserved(observation);
             gate.inVain(observation.isLost());

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -35,6 +36,7 @@ final class MapCalls<K, V> {
     private final Runnable onClose;
     private final Listeners<K, V> listeners = new Listeners<>(pending);
     private volatile Duration timeout;
+    private volatile Consumer<Snapshot<?, ?>> follower = map -> {};
 
     /** The answer to the last leased read; null if the map has changed since. */
     private volatile Leased<K, V> leased;
@@ -67,6 +69,12 @@ final class MapCalls<K, V> {
     void show(final Snapshot<K, V> now) {
         leased = null;
         listeners.show(now);
+        follower.accept(now);
+    }
+
+    /** Sets what the actor runs with each state. */
+    void follow(final Consumer<Snapshot<?, ?>> action) {
+        follower = action;
     }
 
     ActorRef<ReplicatedMap.Command<K, V>> actor() {

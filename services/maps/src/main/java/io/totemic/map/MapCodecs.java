@@ -79,8 +79,12 @@ final class MapCodecs {
             Change.Action.CHECK,
             Change.Action.PUT_KEEPING_LIFETIME);
 
-    private static final List<Condition.Kind> CONDITIONS =
-            List.of(Condition.Kind.ANY, Condition.Kind.ABSENT, Condition.Kind.PRESENT, Condition.Kind.VERSION);
+    private static final List<Condition.Kind> CONDITIONS = List.of(
+            Condition.Kind.ANY,
+            Condition.Kind.ABSENT,
+            Condition.Kind.PRESENT,
+            Condition.Kind.VERSION,
+            Condition.Kind.OWN_VERSION);
 
     static final PayloadCodec<MapCommand> COMMANDS = codec(MapCodecs::encodeCommand, MapCodecs::decodeCommand);
     static final PayloadCodec<MapResult> RESULTS = codec(MapCodecs::encodeResult, MapCodecs::decodeResult);
@@ -195,7 +199,9 @@ final class MapCodecs {
             final Bytes key = getBytes(buffer);
             changes.add(new Change(
                     key,
-                    new Condition(kind, kind == Condition.Kind.VERSION ? version : null),
+                    new Condition(
+                            kind,
+                            kind == Condition.Kind.VERSION || kind == Condition.Kind.OWN_VERSION ? version : null),
                     action,
                     action == Change.Action.PUT || action == Change.Action.PUT_KEEPING_LIFETIME
                             ? getBytes(buffer)

@@ -49,6 +49,9 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Command<K, V> {
 
     record Attach<K, V>(MapCalls<K, V> handle) implements MapSignal<K, V> {}
 
+    /** Removes ephemeral entries of a session, and tells whether none was left. */
+    record Evict<K, V>(long session, Consumer<Boolean> client) implements MapSignal<K, V> {}
+
     record Close<K, V>() implements MapSignal<K, V> {}
 
     record Destroy<K, V>(Reply<?> interest, Consumer<ReplicatedStateMachine.Answer<Void>> client)

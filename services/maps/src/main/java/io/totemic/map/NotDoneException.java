@@ -4,14 +4,17 @@
  */
 package io.totemic.map;
 
-/** An operation of a {@link ReplicatedMap} was not done; {@link #reason()} says whether that is certain. */
+import io.totemic.annotation.InternalApi;
+
+/** An operation of a {@link SharedMap} was not done; {@link #reason()} says whether that is certain. */
 public final class NotDoneException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;
 
-    NotDoneException(final Reason reason, final String explanation) {
+    @InternalApi
+    public NotDoneException(final Reason reason, final String explanation) {
         super(reason + (explanation.isEmpty() ? "" : ": " + explanation));
         this.reason = reason;
     }
@@ -24,6 +27,12 @@ public final class NotDoneException extends RuntimeException {
     /** The same failure of a call that had made other changes before. */
     NotDoneException after(final String earlier) {
         return new NotDoneException(this, earlier);
+    }
+
+    /** The message without the name of the reason. */
+    @InternalApi
+    public String explanation() {
+        return getMessage().substring(Math.min(getMessage().length(), (reason + ": ").length()));
     }
 
     /** Why it was not done. */

@@ -71,6 +71,11 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
                 OtherSpellings.removeSuperseded(key.bytes(), state, guards);
             }
             areCanonical &= !key.isExact() && change.key().equals(key.bytes());
+            if (change.condition().kind() == Condition.Kind.OWN_VERSION
+                    && !replica.capabilities().has(Capability.CLIENT_LOCKS)) {
+                // An older build has joined since the removal was decided. It is decided again later.
+                change = Change.of(change.key(), Condition.ANY, Change.Action.CHECK, null);
+            }
             change = change.withSpareTicks(hints.spareTicks());
             changes.add(keepsLifetimes ? change : ExplicitLifetime.of(change, state));
         }

@@ -66,7 +66,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * @param <K> type of the keys
  * @param <V> type of the values
  */
-public final class ReplicatedMap<K, V> implements AutoCloseable {
+public final class ReplicatedMap<K, V> implements SharedMap<K, V> {
 
     /** Prefix of the group names of maps. */
     static final String GROUP_PREFIX = "totemic.map/";
@@ -177,10 +177,14 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
             final Runnable unexpect = services.registry().expect(group);
             final ActorRef<Command<K, V>> actor = totemic.services()
                     .spawn(create(totemic, name, settings, codec), "totemic-map", ReplicaDispatcher.PROPS);
-            return new ReplicatedMap<>(actor, codec, settings.patience(), () -> {
+            final ReplicatedMap<K, V> map = new ReplicatedMap<>(actor, codec, settings.patience(), () -> {
                 services.registry().onClosing(actor.path());
                 unexpect.run();
             });
+            services.resources()
+                    .openStates()
+                    .add(group, new ProxyMap(map.calls), map.calls.pending().whenStopped());
+            return map;
         };
         return settings.isDurable()
                 ? services.resources().openers().open(group, opener, ReplicatedMap::isClosed)
@@ -219,12 +223,12 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
         return actor;
     }
 
-    /** The entry under this key. */
+    @Override
     public CompletionStage<Optional<Entry<V>>> get(final K key) {
         return calls.get(key);
     }
 
-    /** All entries at one moment between the call and its completion. */
+    @Override
     public CompletionStage<Snapshot<K, V>> read() {
         return calls.read(map -> map);
     }
@@ -234,24 +238,24 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
         return calls.latest();
     }
 
-    /** Writes an entry that remains until it is removed. Completes with its version. */
+    @Override
     public CompletionStage<Place> put(final K key, final V value) {
         return put(key, value, Lifetime.FOREVER);
     }
 
-    /** Writes an entry with this lifetime. Completes with its version. */
+    @Override
     public CompletionStage<Place> put(final K key, final V value, final Lifetime lifetime) {
         return calls.write(
                 List.of(Write.put(key, value).withLifetime(lifetime)),
                 outcome -> ((MapResult.Written) outcome.orThrow()).version());
     }
 
-    /** Writes an entry if there is none. Completes with the entry that is there; empty if this one was written. */
+    @Override
     public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value) {
         return putIfAbsent(key, value, Lifetime.FOREVER);
     }
 
-    /** The same, with a lifetime for the new entry. */
+    @Override
     public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value, final Lifetime lifetime) {
         final List<Write<K, V>> writes =
                 List.of(Write.put(key, value).ifAbsent().withLifetime(lifetime));
@@ -264,59 +268,42 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
         });
     }
 
-    /**
-     * Replaces an entry that nobody has written since this version. Completes with the new version; empty if the entry
-     * has another one, or was removed.
-     */
+    @Override
     public CompletionStage<Optional<Place>> replace(final K key, final Place version, final V value) {
         return write(List.of(Write.put(key, value).ifVersion(version)));
     }
 
-    /**
-     * Replaces the value by a function of it, which receives nothing if there is no entry. If others write the entry at
-     * the same time, the function is called again with what they have written. Completes with the new entry. The
-     * functions for one key run one after the other on this node, and other writers give way to one that keeps losing.
-     *
-     * <p>This is a read followed by a write, so a later write of the same thread may be made first.
-     */
+    @Override
     public CompletionStage<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
         return calls.update(key, function, UnaryOperator.identity());
     }
 
-    /** Like {@link #update}, but an entry that exists keeps its lifetime; see {@link Write#keepingTtl}. */
+    @Override
     public CompletionStage<Entry<V>> updateKeepingTtl(
             final K key, final Lifetime ifNew, final Function<Optional<V>, V> function) {
         Objects.requireNonNull(ifNew, "ifNew");
         return calls.update(key, function, put -> put.withLifetime(ifNew).keepingTtl());
     }
 
-    /** Removes an entry. Completes with whether there was one. */
+    @Override
     public CompletionStage<Boolean> remove(final K key) {
         return write(List.of(Write.<K, V>remove(key).ifPresent())).thenApply(Optional::isPresent);
     }
 
-    /** Removes an entry that nobody has written since this version. Completes with whether that was so. */
+    @Override
     public CompletionStage<Boolean> remove(final K key, final Place version) {
         return write(List.of(Write.<K, V>remove(key).ifVersion(version))).thenApply(Optional::isPresent);
     }
 
-    /**
-     * Makes all changes if all their conditions hold, otherwise none. Completes with the version of the new entries;
-     * empty if a condition does not hold.
-     */
+    @Override
     public CompletionStage<Optional<Place>> write(final List<Write<K, V>> writes) {
         return calls.write(writes, outcome -> versionOf(outcome.orThrow()));
     }
 
-    /**
-     * Like {@link #write}, but waits for the answer as the methods of {@link #asMap} do.
-     *
-     * @param timeout ends the call earlier than the timeout of the map
-     * @throws NotDoneException if it was not done, or may not have been
-     */
+    @Override
     public Optional<Place> writeAndWait(final List<Write<K, V>> writes, final Duration timeout) {
         final List<Write<K, V>> copy = List.copyOf(writes);
-        final BlockingCall<K, V> call = new BlockingCall<>(calls, Patience.checked(timeout));
+        final BlockingCall<K, V> call = new LocalCall<>(calls, Patience.checked(timeout));
         final EntryCodec<K, V> codec = call.codec();
         return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
     }
@@ -339,38 +326,24 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
         actor.tell(new Watch<>(watcher));
     }
 
-    /**
-     * Calls the listener with the entry under this key, and again when that has changed. Calls come one at a time, on a
-     * thread that may block, and only while the map serves. A slow listener skips to the latest entry.
-     */
+    @Override
     public Subscription watch(final K key, final Consumer<Optional<Entry<V>>> listener) {
         return calls.listeners()
                 .watch(calls.encoded(Objects.requireNonNull(key, "key")), Objects.requireNonNull(listener, "listener"));
     }
 
-    /**
-     * The same for each entry whose key begins with this one. The entry is empty if it was removed.
-     *
-     * @throws IllegalArgumentException unless keys are strings
-     */
+    @Override
     public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
         return calls.listeners().watchPrefix(prefix, Objects.requireNonNull(listener, "listener"));
     }
 
-    /**
-     * This map as one of the JDK, whose methods wait for the cluster. Those for one key are linearizable; an iterator
-     * shows one moment. They throw {@link NotDoneException}, with {@link Reason#UNKNOWN} if the thread is interrupted.
-     * What they write has no lifetime.
-     *
-     * <p>Each call ends within the timeout of the map. It needs no thread for callbacks, and waits for room if too many
-     * calls are pending. A value is decoded only where the caller receives it: {@code put} and {@code remove} make
-     * their change, and then throw {@link io.totemic.UnreadableMessageException} if they cannot read the former value.
-     */
+    @Override
     public ConcurrentMap<K, V> asMap() {
-        return new BlockingMap<>(calls);
+        return new BlockingMap<>(() -> new LocalCall<>(calls));
     }
 
     /** Whether this was closed or destroyed, or its actor has stopped. */
+    @Override
     public boolean isClosed() {
         return calls.pending().isRefusing();
     }
@@ -398,6 +371,7 @@ public final class ReplicatedMap<K, V> implements AutoCloseable {
      * the patience. Fails with {@link Reason#UNKNOWN} if a node does not confirm; then open the map on all nodes, and
      * call this again.
      */
+    @Override
     public CompletionStage<Done> destroy() {
         return calls.destroy();
     }

@@ -22,6 +22,7 @@ record Sender(
         Supplier<Role> role,
         MapLimit limit,
         RememberedEntries<?, ?> remembered,
+        SessionEntries sessions,
         boolean hasSpellings) {
 
     /**
@@ -38,15 +39,17 @@ record Sender(
         final boolean isTimed = Change.isAnyTimed(writes.changes());
         final int spareTicks = isTimed ? replica.ticks().beforeTimedWrite() : 0;
         final Runnable onAnswered = isTimed ? replica.ticks().measure() : () -> {};
+        final Consumer<WriteOutcome> onOutcome = sessions.onSent(writes);
         final long number = replica.add(new OpenWrite(
                 writes,
-                new Hints(writes.wantsFormer(), hasSpellings, spareTicks, turn),
+                new Hints(writes.wantsFormer(), hasSpellings && writes.session() == 0, spareTicks, turn),
                 limit::forWriteTo,
                 isAdmitted,
                 answer -> {
                     onAnswered.run();
                     final WriteOutcome outcome = WriteOutcome.of(answer, role.get(), limit);
                     remembered.onResult(outcome.result());
+                    onOutcome.accept(outcome);
                     client.accept(outcome);
                 }));
         return () -> replica.expire(number);

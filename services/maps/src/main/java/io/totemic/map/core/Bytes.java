@@ -19,6 +19,11 @@ public record Bytes(byte[] content) implements Comparable<Bytes> {
         return content.length;
     }
 
+    /** The first bytes, or all if there are no more than that. */
+    public Bytes first(final int count) {
+        return count >= content.length ? this : of(Arrays.copyOf(content, count));
+    }
+
     @Override
     public int compareTo(final Bytes other) {
         return Arrays.compareUnsigned(content, other.content);

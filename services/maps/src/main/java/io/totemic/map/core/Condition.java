@@ -4,12 +4,13 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 
 /**
  * What must be under a key so that a change is made.
  *
- * @param version only for {@link Kind#VERSION}, otherwise null
+ * @param version only for {@link Kind#VERSION} and {@link Kind#OWN_VERSION}, otherwise null
  */
 public record Condition(Kind kind, Place version) {
 
@@ -27,7 +28,9 @@ public record Condition(Kind kind, Place version) {
         ANY,
         ABSENT,
         PRESENT,
-        VERSION
+        VERSION,
+        /** Like {@link #VERSION}, and the entry ends with the replica that writes. Needs capability 32. */
+        OWN_VERSION
     }
 
     /** There is an entry, and it has this version. */
@@ -36,12 +39,13 @@ public record Condition(Kind kind, Place version) {
     }
 
     /** Whether the condition holds for this entry, which is null if there is none. */
-    boolean holdsFor(final Stored stored) {
+    boolean holdsFor(final Stored stored, final GroupMember writer) {
         return switch (kind) {
             case ANY -> true;
             case ABSENT -> stored == null;
             case PRESENT -> stored != null;
             case VERSION -> stored != null && stored.version().equals(version);
+            case OWN_VERSION -> stored != null && stored.version().equals(version) && writer.equals(stored.owner());
         };
     }
 }

@@ -215,7 +215,7 @@ public final class MapState implements Timed {
                 continue;
             }
             final Stored current = entries.get(changes.get(i).key());
-            if (!changes.get(i).condition().holdsFor(current)) {
+            if (!changes.get(i).condition().holdsFor(current, writer)) {
                 return new Outcome(this, new MapResult.Unmet(i, current));
             }
         }

@@ -1,0 +1,120 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.annotation.DoNotImplement;
+import io.totemic.replicated.Place;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A map of the cluster, as nodes and clients both have it. Reads and writes are linearizable, and the writes of one
+ * thread are made in the order of its calls. {@link ReplicatedMap} has all guarantees.
+ *
+ * <p>Safe from any thread. Every future completes, on a thread that may block. An operation that was not done fails
+ * with {@link NotDoneException}.
+ *
+ * @param <K> type of the keys
+ * @param <V> type of the values
+ */
+@DoNotImplement
+public interface SharedMap<K, V> extends AutoCloseable {
+    /** The entry under this key. */
+    CompletionStage<Optional<Entry<V>>> get(K key);
+
+    /** All entries at one moment between the call and its completion. */
+    CompletionStage<Snapshot<K, V>> read();
+
+    /** Writes an entry that remains until it is removed. Completes with its version. */
+    CompletionStage<Place> put(K key, V value);
+
+    /** Writes an entry with this lifetime. Completes with its version. */
+    CompletionStage<Place> put(K key, V value, Lifetime lifetime);
+
+    /** Writes an entry if there is none. Completes with the entry that is there; empty if this one was written. */
+    CompletionStage<Optional<Entry<V>>> putIfAbsent(K key, V value);
+
+    /** The same, with a lifetime for the new entry. */
+    CompletionStage<Optional<Entry<V>>> putIfAbsent(K key, V value, Lifetime lifetime);
+
+    /**
+     * Replaces an entry that nobody has written since this version. Completes with the new version; empty if the entry
+     * has another one, or was removed.
+     */
+    CompletionStage<Optional<Place>> replace(K key, Place version, V value);
+
+    /**
+     * Replaces the value by a function of it, which receives nothing if there is no entry. If others write the entry at
+     * the same time, the function is called again with what they have written. Completes with the new entry. The
+     * functions for one key run one after the other in this process. On a node, other writers also give way to a
+     * function that keeps losing.
+     *
+     * <p>This is a read followed by a write, so a later write of the same thread may be made first.
+     */
+    CompletionStage<Entry<V>> update(K key, Function<Optional<V>, V> function);
+
+    /** Like {@link #update}, but an entry that exists keeps its lifetime; see {@link Write#keepingTtl}. */
+    CompletionStage<Entry<V>> updateKeepingTtl(K key, Lifetime ifNew, Function<Optional<V>, V> function);
+
+    /** Removes an entry. Completes with whether there was one. */
+    CompletionStage<Boolean> remove(K key);
+
+    /** Removes an entry that nobody has written since this version. Completes with whether that was so. */
+    CompletionStage<Boolean> remove(K key, Place version);
+
+    /**
+     * Makes all changes if all their conditions hold, otherwise none. Completes with the version of the new entries;
+     * empty if a condition does not hold.
+     */
+    CompletionStage<Optional<Place>> write(List<Write<K, V>> writes);
+
+    /**
+     * Like {@link #write}, but waits for the answer as the methods of {@link #asMap} do.
+     *
+     * @param timeout ends the call earlier than the timeout of the map
+     * @throws NotDoneException if it was not done, or may not have been
+     */
+    Optional<Place> writeAndWait(List<Write<K, V>> writes, Duration timeout);
+
+    /**
+     * Calls the listener with the entry under this key, and again when that has changed. Calls come one at a time, on a
+     * thread that may block, and only while the map serves. A slow listener skips to the latest entry.
+     */
+    Subscription watch(K key, Consumer<Optional<Entry<V>>> listener);
+
+    /**
+     * The same for each entry whose key begins with this one. The entry is empty if it was removed.
+     *
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    Subscription watchPrefix(K prefix, BiConsumer<K, Optional<Entry<V>>> listener);
+
+    /**
+     * This map as one of the JDK, whose methods wait for the cluster. Those for one key are linearizable; an iterator
+     * shows one moment. They throw {@link NotDoneException}, with {@link Reason#UNKNOWN} if the thread is interrupted.
+     * What they write has no lifetime.
+     *
+     * <p>Each call ends within the timeout of the map. It needs no thread for callbacks, and waits for room if too many
+     * calls are pending. A value is decoded only where the caller receives it: {@code put} and {@code remove} make
+     * their change, and then throw {@link io.totemic.UnreadableMessageException} if they cannot read the former value.
+     */
+    ConcurrentMap<K, V> asMap();
+
+    /** Erases the map on all nodes, and closes it here; see {@link ReplicatedMap#destroy}. */
+    CompletionStage<?> destroy();
+
+    /** Whether this was closed or destroyed. */
+    boolean isClosed();
+
+    /** Closes the map in this process. Its entries remain in the cluster. */
+    @Override
+    void close();
+}
