@@ -8,9 +8,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
+import io.totemic.client.Coordinator;
 import io.totemic.lock.FencedLock;
+import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
+import io.totemic.lock.ProxyLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import java.util.HashMap;
@@ -29,7 +32,7 @@ import java.util.Map;
  * <p>Maps and elections are opened at the first call for their name, and later calls return the same object. Safe from
  * any thread.
  */
-public final class EmbeddedNode implements AutoCloseable {
+public final class EmbeddedNode implements Coordinator {
     private record OpenMap(List<Class<?>> types, ReplicatedMap<?, ?> map) {}
 
     private final Totemic totemic;
@@ -43,7 +46,7 @@ public final class EmbeddedNode implements AutoCloseable {
         this.totemic = totemic;
         this.exitHook = exitHook;
 
-        locks = Locks.open(totemic, "totemic.default");
+        locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
     }
 
     /**
@@ -67,8 +70,14 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /** The lock of this key; the short form of {@code locks().reentrantLock(key)}. */
+    @Override
     public FencedLock lock(final String key) {
         return locks.reentrantLock(key);
+    }
+
+    @Override
+    public FencedReadWriteLock readWriteLock(final String key) {
+        return locks.readWriteLock(key);
     }
 
     /** The lock table that all such nodes have. */
@@ -83,6 +92,7 @@ public final class EmbeddedNode implements AutoCloseable {
      * @throws IllegalArgumentException if it is open with other types
      */
     @SuppressWarnings("unchecked") // the types are compared
+    @Override
     public synchronized <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
         maps.values().removeIf(open -> open.map.isClosed());
         final List<Class<?>> types = List.of(keys, values);
@@ -99,12 +109,24 @@ public final class EmbeddedNode implements AutoCloseable {
     }
 
     /** The election of this name, in which this node is a candidate from the first call on. */
+    @Override
     public synchronized LeaderElection election(final String name) {
         elections.values().removeIf(LeaderElection::isClosed);
         return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, name));
     }
 
+    @Override
+    public synchronized LeaderElection election(final String name, final LeaderElection.Listener listener) {
+        elections.values().removeIf(LeaderElection::isClosed);
+        if (elections.containsKey(name)) {
+            throw new IllegalStateException("this node stands in the election " + name + " already: close that first");
+        }
+        elections.put(name, LeaderElection.open(totemic, name, listener));
+        return elections.get(name);
+    }
+
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
+    @Override
     public boolean isReady() {
         return !totemic.services().users().isLeaving() && totemic.replicas().areServing();
     }

@@ -81,7 +81,8 @@ final class ArchitectureRules {
         final List<String> upToApi = with(belowApi, API);
         // A service knows the node by its API and by spi, and knows nothing of the ring below them.
         final List<String> service = List.of("quorum", "budget", "calls", "inspection", "payload", "spi", API);
-        final List<String> all = with(upToApi, "payload", "node", "replicated", "map", "lock", "singleton");
+        final List<String> all = with(
+                upToApi, "payload", "node", "replicated", "map", "lock", "singleton", "keeper", "client", "gateway");
         EVERYWHERE.forEach(layer -> arrows.put(layer, List.of()));
         arrows.put("config", List.of());
         arrows.put("membership", List.of("config"));
@@ -112,9 +113,9 @@ final class ArchitectureRules {
         arrows.put("lock", with(service, "replicated", "settings", "config"));
         arrows.put("singleton", with(service, "replicated", "lock"));
         arrows.put("keeper", with(service, "storage", "replicated", "map", "lock"));
-arrows.put("client", List.of(API, "calls", "payload", "replicated", "map", "lock"));
-arrows.put("gateway", with(service, "replicated", "map", "lock", "client"));
-arrows.put("embedded", all);
+        arrows.put("client", List.of(API, "calls", "payload", "replicated", "map", "lock"));
+        arrows.put("gateway", with(service, "replicated", "map", "lock", "client"));
+        arrows.put("embedded", all);
         arrows.put("coordination", with(service, "lock", "replicated", "config"));
         arrows.put("ipc", with(upToApi, "cmap", "cfg"));
         arrows.put("management", all);

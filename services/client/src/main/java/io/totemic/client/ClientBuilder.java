@@ -1,0 +1,156 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The settings of a {@link TotemicClient}. Only the token is required. */
+public final class ClientBuilder {
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(200);
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[(::|(0:){7})1]");
+
+    private final List<URI> servers;
+    private Supplier<String> token;
+    private SSLContext tls;
+    private Duration timeout = TIMEOUT;
+    private boolean createsMaps = true;
+
+    ClientBuilder(final List<String> servers) {
+        if (servers.isEmpty()) {
+            throw new IllegalArgumentException("name at least one server, such as https://host:7627");
+        }
+        this.servers = servers.stream().map(ClientBuilder::urlOf).toList();
+    }
+
+    private static URI urlOf(final String server) {
+        final String rule = "the server is \"" + server + "\", must be a URL such as https://host:7627";
+        final URI url;
+        try {
+            url = new URI(server.strip().replaceAll("/+$", ""));
+        } catch (final URISyntaxException e) {
+            throw new IllegalArgumentException(rule, e);
+        }
+        if (url.getHost() == null
+                || url.getQuery() != null
+                || url.getFragment() != null
+                || !Arrays.asList("http", "https").contains(url.getScheme())) {
+            throw new IllegalArgumentException(rule);
+        }
+        if (url.getScheme().equals("http") && !LOOPBACK.matcher(url.getHost()).matches()) {
+            throw new IllegalArgumentException(rule + ": without TLS, anybody on the network could read the token");
+        }
+        return url;
+    }
+
+    /**
+     * The file with the token for clients. It is read again each second, so the token can be replaced.
+     *
+     * @throws IllegalArgumentException if it cannot be read, or has no token
+     */
+    public ClientBuilder tokenFile(final Path file) {
+        token = new ClientToken(file);
+        return this;
+    }
+
+    /** The token itself, for one that comes from a vault or the environment. */
+    public ClientBuilder token(final String text) {
+        final String checked = ClientToken.checked(text, "the token");
+        token = () -> checked;
+        return this;
+    }
+
+    /**
+     * Trusts the certificates in this PEM file instead of the authorities of the JDK.
+     *
+     * @throws IllegalArgumentException if it cannot be read, or has no certificate
+     */
+    public ClientBuilder caFile(final Path file) {
+        try (InputStream pem = Files.newInputStream(file)) {
+            final KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            for (final Certificate each :
+                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                store.setCertificateEntry(String.valueOf(store.size()), each);
+            }
+            if (store.size() == 0) {
+                throw new IllegalArgumentException(file + " must contain a certificate in PEM format");
+            }
+            final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(store);
+            final SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return sslContext(context);
+        } catch (final IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(file + " must be a readable certificate in PEM format: " + e, e);
+        }
+    }
+
+    /** Makes TLS connections with this context. */
+    public ClientBuilder sslContext(final SSLContext context) {
+        tls = Objects.requireNonNull(context, "context");
+        return this;
+    }
+
+    /** How long {@link #connect} and each call to a map keep trying; 30 s by default. */
+    public ClientBuilder timeout(final Duration limit) {
+        if (limit.isNegative() || limit.isZero() || limit.compareTo(TIMEOUT_MAX) > 0) {
+            throw new IllegalArgumentException("the timeout is " + limit + ", must be positive and at most 200 days");
+        }
+        timeout = limit;
+        return this;
+    }
+
+    /** Refuses calls to a map that does not exist, instead of having the keepers create it. */
+    public ClientBuilder existingMapsOnly() {
+        createsMaps = false;
+        return this;
+    }
+
+    /**
+     * Starts the client, and waits until it is attached to a node that has quorum.
+     *
+     * @throws IllegalStateException if all servers deny the client, or none serves within the timeout. The message has
+     *     the reason of each.
+     */
+    public TotemicClient connect() {
+        final TotemicClient client = start();
+        client.awaitSession();
+        return client;
+    }
+
+    /** Starts the client, and returns at once. Calls wait until it is attached, each within its timeout. */
+    public TotemicClient start() {
+        if (token == null) {
+            throw new IllegalStateException(
+                    "the client has no token: call tokenFile with the one that the nodes have as --client-token-file");
+        }
+        // Otherwise all clients would load the first node.
+        final List<URI> shuffled = new ArrayList<>(servers);
+        Collections.shuffle(shuffled);
+        return new TotemicClient(new HttpTransport(shuffled, token, Optional.ofNullable(tls)), timeout, createsMaps);
+    }
+}

@@ -1,0 +1,289 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.calls.Deadline;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.ThreadLocks;
+import io.totemic.map.MapStore;
+import io.totemic.map.Reason;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The requests of a client for locks. When the client moves to another node, holders lose their locks, and those that
+ * wait ask again there. Part of the loop, except for the methods that make a request.
+ */
+final class ClientLocks extends ThreadLocks {
+    /** How long a request waits for a node, however short its own timeout is. */
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
+
+    /** A node that has the request ends it itself, but later if its table is starting. */
+    private static final Duration START_OF_TABLE = Duration.ofSeconds(20);
+
+    /** A free lock is granted within this time. Later grants come with a heartbeat. */
+    private static final long GRANT_WAIT_MS = 50;
+
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(200);
+
+    private final Loop loop;
+    private final Attachment attachment;
+    private final Map<Long, LeasedLock> byId = new LinkedHashMap<>();
+    private final Set<LeasedLock> waiting = new LinkedHashSet<>();
+    private final Set<Long> releasing = new HashSet<>();
+
+    // Those of the current session. A release must not wait behind a request for the same lock.
+    private Lane requests;
+    private Lane releases;
+
+    private long lastId;
+    private boolean isClosed;
+
+    ClientLocks(final Loop loop, final Attachment attachment) {
+        this.loop = loop;
+        this.attachment = attachment;
+    }
+
+    LeasedLock request(final LeasedLock.Wish wish) {
+        final LeasedLock lock = new LeasedLock(loop, this, wish);
+        loop.run(() -> admit(lock));
+        return lock;
+    }
+
+    @Override
+    protected Outcome await(final String key, final Mode mode, final Duration timeout) {
+        return request(new LeasedLock.Wish(key, null, mode, timeout)).outcome.join();
+    }
+
+    @Override
+    protected Outcome awaitInterruptibly(final String key, final Mode mode, final Duration timeout)
+            throws InterruptedException {
+        final LeasedLock lock = request(new LeasedLock.Wish(key, null, mode, timeout));
+        try {
+            Deadline.NEVER.await(lock.outcome);
+        } catch (final InterruptedException e) {
+            lock.release();
+            throw e;
+        }
+        return lock.outcome.join();
+    }
+
+    private void admit(final LeasedLock lock) {
+        if (isClosed) {
+            refuse(lock, TotemicClient.CLOSED, true);
+            return;
+        }
+        if (Math.max(byId.size(), waiting.size()) >= Limits.LOCKS_IN_SESSION_MAX) {
+            refuse(lock, "a client can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks", false);
+            return;
+        }
+        waiting.add(lock);
+        timeLeftMs(lock)
+                .ifPresent(ms -> lock.cancelTimer =
+                        loop.after(Duration.ofMillis(Math.max(ms, ANSWERED_WITHIN.toMillis())), () -> onOverdue(lock)));
+        begin(lock);
+    }
+
+    /** Empty for an unlimited wait. */
+    private Optional<Long> timeLeftMs(final LeasedLock lock) {
+        return Optional.ofNullable(lock.wish.timeout())
+                .filter(timeout -> timeout.compareTo(TIMEOUT_MAX) < 0)
+                .map(timeout -> Math.max(
+                        0, timeout.toMillis() - TimeUnit.NANOSECONDS.toMillis(loop.nowNs() - lock.requestedNs)));
+    }
+
+    private void onOverdue(final LeasedLock lock) {
+        final Runnable end = () -> refuse(
+                lock,
+                attachment.session() == null ? attachment.obstacles() : "the node has not answered in time",
+                false);
+        if (lock.isAccepted && attachment.isServing()) {
+            lock.cancelTimer = loop.after(START_OF_TABLE, end);
+        } else {
+            end.run();
+        }
+    }
+
+    /** Asks the current node under a new id, so that no answer to an earlier attempt counts. */
+    private void begin(final LeasedLock lock) {
+        if (waiting.contains(lock) && lock.session == null && attachment.session() != null) {
+            lock.session = attachment.session();
+            lock.id = ++lastId;
+            byId.put(lock.id, lock);
+            final long id = lock.id;
+            final LeasedLock.Wish wish = lock.wish;
+            call(
+                    requests,
+                    (session, timeoutMs) -> new Call.Acquire(
+                            session.id,
+                            id,
+                            wish.key(),
+                            wish.election(),
+                            wish.mode() == Mode.SHARED,
+                            timeLeftMs(lock).orElse(null),
+                            waiting.size() == 1 ? GRANT_WAIT_MS : 0),
+                    result -> onAcquired(id, result));
+        }
+    }
+
+    private void call(final Lane lane, final Lane.Draft draft, final Consumer<Lane.Result> onResult) {
+        final var terms = new MapStore.Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
+        final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
+                .thenAccept(result -> loop.run(() -> onResult.accept(result)));
+    }
+
+    private void onAcquired(final long id, final Lane.Result result) {
+        final LeasedLock lock = byId.get(id);
+        if (result.answer() instanceof Answer.Lock status) {
+            onLock(status, result.sentNs());
+        } else if (lock != null && !lock.wasGranted() && result.answer() instanceof Answer.NotDone notDone) {
+            switch (notDone.reason()) {
+                case REFUSED, FULL -> refuse(lock, notDone.explanation(), notDone.reason() == Reason.REFUSED);
+                default -> askAgain(lock, notDone.explanation());
+            }
+        }
+    }
+
+    private void onLock(final Answer.Lock status, final long sentNs) {
+        final LeasedLock lock = byId.get(status.id());
+        if (lock == null) {
+            // A request that was given up may reach the node after its release.
+            if (attachment.session() != null) {
+                sendRelease(status.id(), () -> {});
+            }
+            return;
+        }
+        lock.isAccepted = true;
+        if (status.state() == Answer.LockState.GRANTED) {
+            lock.onLease(status, sentNs);
+            if (lock.wasGranted() && waiting.remove(lock)) {
+                lock.session.addUser();
+                lock.outcome.complete(new Granted(lock));
+            }
+        } else if (status.state() != Answer.LockState.WAITING) {
+            onEnded(lock, status);
+        }
+    }
+
+    private void onEnded(final LeasedLock lock, final Answer.Lock status) {
+        if (lock.wasGranted()) {
+            lock.revoke();
+        } else if (status.state() == Answer.LockState.BUSY || status.state() == Answer.LockState.FULL) {
+            refuse(lock, status.explanation(), false);
+        } else {
+            askAgain(lock, status.explanation());
+        }
+    }
+
+    private void askAgain(final LeasedLock lock, final String why) {
+        if (timeLeftMs(lock).orElse(1L) == 0) {
+            refuse(lock, why, false);
+        } else {
+            withdraw(lock, () -> {});
+            loop.after(Attachment.PAUSE, () -> begin(lock));
+        }
+    }
+
+    private void refuse(final LeasedLock lock, final String why, final boolean isFinal) {
+        waiting.remove(lock);
+        lock.cancelTimer.run();
+        withdraw(lock, () -> lock.over.complete(null));
+        lock.outcome.complete(new Refused(why, isFinal));
+    }
+
+    void release(final LeasedLock lock) {
+        final Session session = lock.session;
+        refuse(lock, "the request was withdrawn", false);
+        if (lock.wasGranted()) {
+            session.removeUser();
+        }
+    }
+
+    private void withdraw(final LeasedLock lock, final Runnable onDone) {
+        final Session session = lock.session;
+        byId.remove(lock.id);
+        lock.session = null;
+        lock.isAccepted = false;
+        if (session != null && session.equals(attachment.session())) {
+            sendRelease(lock.id, onDone);
+            return;
+        }
+        if (session != null) {
+            tellFormerNode(session, lock.id);
+        }
+        onDone.run();
+    }
+
+    private void sendRelease(final long id, final Runnable onDone) {
+        if (releasing.add(id)) {
+            call(releases, (session, timeoutMs) -> new Call.Release(session.id, id), result -> {
+                releasing.remove(id);
+                onDone.run();
+            });
+        }
+    }
+
+    /** A few locks pass on earlier by this. All others do when the session is closed or runs out. */
+    private static void tellFormerNode(final Session session, final long id) {
+        if (session.hasRoom()) {
+            session.send(List.of(new Call.Release(session.id, id)), Attachment.GRACE, response -> {});
+        }
+    }
+
+    void downgrade(final LeasedLock lock, final Runnable onDone) {
+        if (!byId.containsKey(lock.id)) {
+            onDone.run();
+            return;
+        }
+        call(releases, (session, timeoutMs) -> new Call.Downgrade(session.id, lock.id), result -> {
+            if (result.answer() instanceof Answer.Lock status) {
+                onLock(status, result.sentNs());
+            }
+            onDone.run();
+        });
+    }
+
+    void onOpened() {
+        requests = new Lane(loop, attachment);
+        releases = new Lane(loop, attachment);
+        waiting.forEach(this::begin);
+    }
+
+    void onStatus(final Answer.Status status, final long sentNs) {
+        status.locks().forEach(lock -> onLock(lock, sentNs));
+        requests.send();
+        releases.send();
+    }
+
+    void onLeft() {
+        for (final LeasedLock lock : List.copyOf(byId.values())) {
+            if (lock.wasGranted()) {
+                lock.revoke();
+            } else {
+                withdraw(lock, () -> {});
+            }
+        }
+        byId.clear();
+        requests.abort("the client has left its node");
+        releases.abort("the client has left its node");
+    }
+
+    void close() {
+        isClosed = true;
+        List.copyOf(waiting).forEach(lock -> refuse(lock, TotemicClient.CLOSED, true));
+        byId.values().forEach(LeasedLock::revoke);
+    }
+}

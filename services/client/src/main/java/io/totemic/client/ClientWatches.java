@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.MapStore;
+import io.totemic.map.Subscription;
+import io.totemic.map.core.Bytes;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** The keys and prefixes that a client watches. Each new session is told of all of them. Part of the loop. */
+final class ClientWatches {
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+    record Watch(String map, Bytes key, boolean isPrefix, Consumer<Optional<List<Bytes>>> onChanged) {}
+
+    private final Loop loop;
+    private final Attachment attachment;
+    private final Lane lane;
+    private final Map<Long, Watch> byId = new LinkedHashMap<>();
+    private final Set<Long> registering = new HashSet<>();
+    private final Semaphore room = new Semaphore(Limits.WATCHES_IN_SESSION_MAX);
+    private final AtomicLong lastId = new AtomicLong();
+
+    ClientWatches(final Loop loop, final Attachment attachment) {
+        this.loop = loop;
+        this.attachment = attachment;
+        lane = new Lane(loop, attachment);
+    }
+
+    /** Safe from any thread. */
+    Subscription add(final Watch watch) {
+        if (!room.tryAcquire()) {
+            throw new IllegalStateException("a client can have at most " + Limits.WATCHES_IN_SESSION_MAX
+                    + " watches: close some, or watch a prefix");
+        }
+        final long id = lastId.incrementAndGet();
+        loop.run(() -> {
+            byId.put(id, watch);
+            register(id);
+        });
+        return () -> loop.run(() -> remove(id));
+    }
+
+    private void register(final long id) {
+        final Watch watch = byId.get(id);
+        final Session session = attachment.session();
+        if (watch == null || session == null || !registering.add(id)) {
+            return;
+        }
+        call(
+                (now, timeoutMs) ->
+                        new Call.Watch(now.id, id, watch.map, EncodedKey.exactly(watch.key), watch.isPrefix),
+                answer -> {
+                    registering.remove(id);
+                    if (!(answer instanceof Answer.Done) || !session.equals(attachment.session())) {
+                        loop.after(RETRY_AFTER, () -> register(id));
+                    }
+                    // So a watch for which the node has no room still reads its entries each second.
+                    watch.onChanged.accept(Optional.empty());
+                });
+    }
+
+    private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
+        final var terms = new MapStore.Terms(loop.nowNs() + Limits.WAIT_MAX.toNanos(), false);
+        final var unused =
+                lane.add(Lane.Kind.REPEATABLE, 0, terms, draft).thenAccept(result -> onAnswer.accept(result.answer()));
+    }
+
+    private void remove(final long id) {
+        if (byId.remove(id) != null) {
+            room.release();
+            unregister(id);
+        }
+    }
+
+    private void unregister(final long id) {
+        call((session, timeoutMs) -> new Call.Unwatch(session.id, id), answer -> {});
+    }
+
+    void removeAllOf(final String map) {
+        byId.keySet().stream()
+                .filter(id -> byId.get(id).map.equals(map))
+                .toList()
+                .forEach(this::remove);
+    }
+
+    void onOpened() {
+        byId.keySet().forEach(this::register);
+        lane.send();
+    }
+
+    void onStatus(final Answer.Status status, final boolean isAfterGap) {
+        if (isAfterGap) {
+            byId.values().forEach(watch -> watch.onChanged.accept(Optional.empty()));
+        }
+        for (final Answer.Changed changed : status.changes()) {
+            final Watch watch = byId.get(changed.id());
+            if (watch == null) {
+                unregister(changed.id());
+            } else {
+                watch.onChanged.accept(Optional.of(
+                                changed.keys().stream().map(EncodedKey::bytes).toList())
+                        .filter(keys -> !keys.isEmpty()));
+            }
+        }
+        lane.send();
+    }
+}

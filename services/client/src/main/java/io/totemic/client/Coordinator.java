@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.annotation.DoNotImplement;
+import io.totemic.lock.Election;
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.map.SharedMap;
+
+/**
+ * The locks, elections and maps of a cluster. A service class that takes this interface runs on an {@code EmbeddedNode}
+ * and on a {@link TotemicClient} alike, and nodes and clients share what has the same name. Safe from any thread.
+ */
+@DoNotImplement
+public interface Coordinator extends AutoCloseable {
+    /** The lock of this key, which a thread owns and may enter again. */
+    FencedLock lock(String key);
+
+    /** The same lock, with a read lock that any threads share. */
+    FencedReadWriteLock readWriteLock(String key);
+
+    /**
+     * The durable map of this name. Later calls return the same object, until it is closed.
+     *
+     * @throws IllegalArgumentException if it is open with other types
+     */
+    <K, V> SharedMap<K, V> map(String name, Class<K> keys, Class<V> values);
+
+    /** The election of this name, in which this process is a candidate from the first call on. */
+    Election election(String name);
+
+    /**
+     * The same, with a listener.
+     *
+     * @throws IllegalStateException if this process is a candidate already
+     */
+    Election election(String name, LeaderElection.Listener listener);
+
+    /** Whether calls can be served now: the answer to a readiness probe. */
+    boolean isReady();
+
+    /** Gives up all locks and candidacies, and leaves the cluster. */
+    @Override
+    void close();
+}

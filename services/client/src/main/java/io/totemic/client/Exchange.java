@@ -1,0 +1,51 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Transport.Failed;
+import io.totemic.client.wire.Transport.Failure;
+import io.totemic.client.wire.Transport.Response;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One batch on its way to a server. It gets exactly one response, at its timeout if need be. Part of the loop. */
+final class Exchange {
+    private final Consumer<Response> onResponse;
+    private final Runnable cancelTimer;
+    private final Runnable abort;
+    private boolean isOver;
+
+    Exchange(
+            final Loop loop,
+            final int server,
+            final List<Call> calls,
+            final Duration timeout,
+            final Consumer<Response> onResponse) {
+        this.onResponse = onResponse;
+        cancelTimer = loop.after(timeout, () -> giveUp("there was no answer within " + timeout.toMillis() + " ms"));
+        abort = loop.transport.send(server, calls, response -> loop.run(() -> end(response)));
+    }
+
+    boolean isOver() {
+        return isOver;
+    }
+
+    void giveUp(final String why) {
+        if (!isOver) {
+            abort.run();
+            end(new Failed(Failure.UNKNOWN, why));
+        }
+    }
+
+    private void end(final Response response) {
+        if (!isOver) {
+            isOver = true;
+            cancelTimer.run();
+            onResponse.accept(response);
+        }
+    }
+}

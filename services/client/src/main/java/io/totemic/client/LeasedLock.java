@@ -1,0 +1,150 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.lock.LockGrant;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.ThreadLocks;
+import io.totemic.replicated.Place;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * One request of a client for a lock, and the lease under which the lock is held. The loop writes here what the node
+ * says. Whether the lock is held depends only on the clock, so it is right even while the loop stands still.
+ */
+final class LeasedLock implements LockGrant {
+    /** What is requested: either the key of a lock or an election. The timeout is null for an unlimited wait. */
+    record Wish(String key, String election, Mode mode, Duration timeout) {}
+
+    final Wish wish;
+    final long requestedNs;
+    final CompletableFuture<ThreadLocks.Outcome> outcome = new CompletableFuture<>();
+    final CompletableFuture<Void> over = new CompletableFuture<>();
+
+    // Used only by the loop.
+    Session session;
+    long id;
+    boolean isAccepted;
+    Runnable cancelTimer = () -> {};
+    private int grants;
+
+    private final Loop loop;
+    private final ClientLocks locks;
+    private final AtomicBoolean isReleased = new AtomicBoolean();
+    private volatile Runnable onChange = () -> {};
+    private volatile Place token;
+    private volatile long untilNs;
+    private volatile int grant;
+    private volatile boolean isLost;
+
+    LeasedLock(final Loop loop, final ClientLocks locks, final Wish wish) {
+        this.loop = loop;
+        this.locks = locks;
+        this.wish = wish;
+        requestedNs = loop.nowNs();
+        untilNs = requestedNs;
+    }
+
+    boolean wasGranted() {
+        return grants > 0;
+    }
+
+    /** The node has confirmed the lock in its answer to a call that was sent at {@code sentNs}. */
+    void onLease(final Answer.Lock lease, final long sentNs) {
+        // The answer may have been on its way for any time, so only the moment of the call is certain.
+        final long endNs = sentNs + TimeUnit.MILLISECONDS.toNanos(lease.leaseMs());
+        if (isLost || endNs - loop.nowNs() <= 0) {
+            return;
+        }
+        token = token == null || lease.token().compareTo(token) > 0 ? lease.token() : token;
+        if (endNs - untilNs > 0) {
+            untilNs = endNs;
+            cancelTimer.run();
+            cancelTimer = loop.at(endNs, this::suspend);
+        }
+        if (grant == 0) {
+            grant = ++grants;
+            onChange.run();
+        }
+    }
+
+    private void suspend() {
+        grant = 0;
+        onChange.run();
+    }
+
+    /** The lock will never be held again. */
+    void revoke() {
+        isLost = true;
+        cancelTimer.run();
+        suspend();
+    }
+
+    @Override
+    public String key() {
+        return wish.key == null ? wish.election : wish.key;
+    }
+
+    @Override
+    public Place token() {
+        return token;
+    }
+
+    @Override
+    public boolean isHeld() {
+        // The end is read before the clock, because the reader may be paused in between.
+        final long endNs = untilNs;
+        return !isLost && !isReleased.get() && loop.nowNs() - endNs < 0;
+    }
+
+    @Override
+    public int grant() {
+        return grant;
+    }
+
+    @Override
+    public boolean isInDoubt() {
+        return !isLost;
+    }
+
+    @Override
+    public boolean isLost() {
+        return isLost;
+    }
+
+    @Override
+    public boolean isReleased() {
+        return isReleased.get();
+    }
+
+    @Override
+    public void release() {
+        if (!isReleased.getAndSet(true)) {
+            loop.run(() -> locks.release(this));
+        }
+    }
+
+    @Override
+    public Future<?> whenOver() {
+        return over;
+    }
+
+    @Override
+    public Future<?> downgrade() {
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        loop.run(() -> locks.downgrade(this, () -> done.complete(null)));
+        return done;
+    }
+
+    @Override
+    public void onChange(final Runnable action) {
+        onChange = action;
+    }
+}

@@ -1,0 +1,281 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.PayloadCodec;
+import io.totemic.PayloadType;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.Deadline;
+import io.totemic.calls.Grant;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Transport;
+import io.totemic.lock.Election;
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.ThreadLocks;
+import io.totemic.map.MapStore;
+import io.totemic.map.RemoteMap;
+import io.totemic.map.SharedMap;
+import io.totemic.payload.PlainPayloads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * The locks, elections and maps of a cluster, for a program that is not one of its nodes.
+ *
+ * <pre>
+ * try (TotemicClient client = TotemicClient.builder("https://a:7627", "https://b:7627").tokenFile(file).connect()) {
+ *     client.map("visits", String.class, Long.class).asMap().merge("home", 1L, Long::sum);
+ * }
+ * </pre>
+ *
+ * <p>A client is attached to one node, which acts for it. If that node fails, the client moves to another one by
+ * itself. It then loses its locks and its ephemeral entries, and writes that were under way fail as {@code UNKNOWN}.
+ * Watches, candidacies and requests that wait for a lock continue. Safe from any thread; a process needs only one.
+ */
+public final class TotemicClient implements Coordinator {
+    static final String CLOSED = "the client is closed";
+
+    private static final Duration CLOSED_WITHIN = Duration.ofSeconds(5);
+
+    private record OpenMap(List<?> types, ClientMap store, SharedMap<?, ?> map) {}
+
+    /** Passes on what happens to the session. */
+    private final class Parts implements Attachment.Listener {
+        @Override
+        public void onOpened() {
+            locks.onOpened();
+            watches.onOpened();
+            maps.values().forEach(open -> open.store.resume());
+        }
+
+        @Override
+        public void onStatus(final Answer.Status status, final long sentNs, final boolean isAfterGap) {
+            locks.onStatus(status, sentNs);
+            watches.onStatus(status, isAfterGap);
+            maps.values().forEach(open -> open.store.resume());
+        }
+
+        @Override
+        public void onLeft() {
+            locks.onLeft();
+        }
+    }
+
+    private final Loop loop;
+    private final Attachment attachment;
+    private final ClientLocks locks;
+    private final ClientWatches watches;
+    private final Duration timeout;
+    private final boolean createsMaps;
+    private final Map<String, OpenMap> maps = new ConcurrentSkipListMap<>();
+    private final Map<String, Election> elections = new TreeMap<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile boolean isClosed;
+
+    TotemicClient(final Transport transport, final Duration timeout, final boolean createsMaps) {
+        this.timeout = timeout;
+        this.createsMaps = createsMaps;
+        loop = new Loop(transport);
+        attachment = new Attachment(loop, new Parts());
+        locks = new ClientLocks(loop, attachment);
+        watches = new ClientWatches(loop, attachment);
+        loop.run(attachment::open);
+    }
+
+    /**
+     * Begins the settings of a client.
+     *
+     * @param servers nodes of one cluster, such as {@code https://a:7627}; {@code http} is for the loopback address only
+     * @throws IllegalArgumentException if there is none, or one is no such URL
+     */
+    public static ClientBuilder builder(final String... servers) {
+        return new ClientBuilder(List.of(servers));
+    }
+
+    /** A client on another network, such as that of the simulator. */
+    @InternalApi
+    public static TotemicClient over(final Transport transport) {
+        return new TotemicClient(transport, ClientBuilder.TIMEOUT, true);
+    }
+
+    /** Waits for the first session, or closes the client and throws. */
+    void awaitSession() {
+        try {
+            if (Deadline.after(timeout).await(attachment.firstSession())
+                    && !attachment.firstSession().isCompletedExceptionally()) {
+                return;
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        final String why = attachment.obstacles();
+        close();
+        throw new IllegalStateException(why);
+    }
+
+    @Override
+    public FencedLock lock(final String key) {
+        return readWriteLock(key).writeLock();
+    }
+
+    @Override
+    public FencedReadWriteLock readWriteLock(final String key) {
+        return locks.readWriteLock(key);
+    }
+
+    /**
+     * Requests a lock without blocking. Completes with nothing if the lock was not granted in time, and fails with
+     * {@code IllegalStateException} if it never will be. Cancelling the future withdraws the request.
+     *
+     * @param wait how long to wait for other holders; null to wait as long as necessary
+     */
+    public CompletionStage<Optional<HeldLock>> acquire(final String key, final Mode mode, final Duration wait) {
+        ThreadLocks.check(key, wait);
+        final LeasedLock.Wish wish = new LeasedLock.Wish(key, null, Objects.requireNonNull(mode, "mode"), wait);
+        final Executor callbacks = loop.transport.callbacks();
+        final Grant<Optional<HeldLock>> reply = new Grant<>(dropped -> {
+            if ((dropped instanceof Optional<?> maybe ? maybe.orElse(null) : dropped) instanceof HeldLock held
+                    && held.key().equals(key)) {
+                held.close();
+            }
+        });
+        loop.run(() -> {
+            final LeasedLock lock = locks.request(wish);
+            final HeldLock held = new HeldLock(lock, callbacks);
+            reply.onAbandoned(lock::release);
+            final var unused = lock.outcome.thenAcceptAsync(
+                    outcome -> {
+                        if (outcome instanceof ThreadLocks.Refused refused && (refused.isFinal() || wait == null)) {
+                            reply.fail(new IllegalStateException(
+                                    "lock " + key + " cannot be granted: " + refused.explanation()));
+                        } else if (!reply.deliver(
+                                outcome instanceof ThreadLocks.Granted ? Optional.of(held) : Optional.empty())) {
+                            lock.release();
+                        }
+                    },
+                    callbacks);
+        });
+        return reply;
+    }
+
+    @Override
+    public <K, V> SharedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
+        return map(name, PayloadType.of(keys), PayloadType.of(values));
+    }
+
+    /** A map with generic types, such as {@code new PayloadType<List<Order>>() {}}. */
+    public <K, V> SharedMap<K, V> map(final String name, final PayloadType<K> keys, final PayloadType<V> values) {
+        return open(
+                name,
+                List.of(keys.type(), values.type()),
+                store -> new RemoteMap<>(store, PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values), timeout));
+    }
+
+    /** A map with codecs of your own, which all its users must share. */
+    public <K, V> SharedMap<K, V> map(final String name, final PayloadCodec<K> keys, final PayloadCodec<V> values) {
+        return open(name, List.of(keys, values), store -> new RemoteMap<>(store, keys, values, timeout));
+    }
+
+    @SuppressWarnings("unchecked") // the types are compared
+    private synchronized <K, V> SharedMap<K, V> open(
+            final String name, final List<?> types, final Function<MapStore, SharedMap<K, V>> typed) {
+        Limits.checkMap(name);
+        checkOpen();
+        maps.values().removeIf(open -> open.store.isClosed());
+        final OpenMap open = maps.computeIfAbsent(name, same -> {
+            final ClientMap store = new ClientMap(loop, attachment, watches, name, createsMaps);
+            return new OpenMap(types, store, typed.apply(store));
+        });
+        if (!open.types.equals(types)) {
+            throw new IllegalArgumentException("map " + name + " is open with " + open.types + ", not " + types);
+        }
+        return (SharedMap<K, V>) open.map;
+    }
+
+    @Override
+    public synchronized Election election(final String name) {
+        elections.values().removeIf(Election::isClosed);
+        return elections.containsKey(name) ? elections.get(name) : election(name, new LeaderElection.Listener() {});
+    }
+
+    @Override
+    public synchronized Election election(final String name, final LeaderElection.Listener listener) {
+        Limits.checkElection(name);
+        checkOpen();
+        elections.values().removeIf(Election::isClosed);
+        if (elections.containsKey(name)) {
+            throw new IllegalStateException(
+                    "this client stands in the election " + name + " already: close that first");
+        }
+        elections.put(name, new ClientElection(loop, locks, name, Objects.requireNonNull(listener, "listener")));
+        return elections.get(name);
+    }
+
+    private void checkOpen() {
+        if (isClosed) {
+            throw new IllegalStateException(CLOSED);
+        }
+    }
+
+    /** Whether the client is attached to a node that has quorum, as of the last heartbeat. */
+    @Override
+    public boolean isReady() {
+        return !isClosed && attachment.isServing();
+    }
+
+    /** The server to which the client is attached. */
+    public Optional<String> server() {
+        return Optional.ofNullable(attachment.session())
+                .map(session -> loop.transport.servers().get(session.server));
+    }
+
+    /**
+     * Closes the client. Pending calls to maps have a second to finish. Holders lose their locks at once, and have 5 s to
+     * unlock them; other locks pass on when the session runs out, 10 s after this call.
+     */
+    public synchronized CompletionStage<Void> closeAsync() {
+        if (!isClosed) {
+            isClosed = true;
+            elections.values().forEach(Election::close);
+            maps.values().forEach(open -> open.store.close());
+            loop.run(() -> {
+                locks.close();
+                loop.after(CLOSED_WITHIN, this::onClosed);
+                final var unused = CompletableFuture.allOf(maps.values().stream()
+                                .map(open -> open.store.whenDrained())
+                                .toArray(CompletableFuture<?>[]::new))
+                        .thenComposeAsync(drained -> attachment.close(), loop::run)
+                        .thenRun(this::onClosed);
+            });
+        }
+        return closed.thenRunAsync(() -> {}, loop.transport.callbacks());
+    }
+
+    private void onClosed() {
+        if (closed.complete(null)) {
+            loop.transport.close();
+        }
+    }
+
+    /** Like {@link #closeAsync}, but waits, for 5 s at most. */
+    @Override
+    public void close() {
+        closeAsync();
+        Deadline.after(CLOSED_WITHIN).awaitUninterruptibly(closed);
+    }
+}

@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client.wire;
+
+import io.totemic.annotation.InternalApi;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** The network, clock and threads of a client. The simulator has its own. Safe from any thread. */
+@InternalApi
+public interface Transport {
+    /** What became of a batch. */
+    sealed interface Response {}
+
+    record Answered(List<Answer> answers) implements Response {}
+
+    record Failed(Failure failure, String explanation) implements Response {}
+
+    enum Failure {
+        /** Nothing was done: no connection could be made. */
+        UNREACHABLE,
+        /** Nothing was done, but another attempt may succeed. */
+        BUSY,
+        /** Nothing was done, because of a token, a certificate or the request itself. */
+        DENIED,
+        /** The calls may have been made, or may still be. */
+        UNKNOWN
+    }
+
+    /** The names of the servers, for messages. */
+    List<String> servers();
+
+    /** Sends a batch once. The response comes on another thread, or never. Returns what gives up waiting for it. */
+    Runnable send(int server, List<Call> calls, Consumer<Response> onResponse);
+
+    /** A monotonic clock. */
+    long nowNs();
+
+    /** Runs a short task later, also after {@link #close}. Returns what cancels it. */
+    Runnable schedule(long delayNs, Runnable task);
+
+    /** The threads for code of the application, also after {@link #close}. */
+    Executor callbacks();
+
+    void close();
+}

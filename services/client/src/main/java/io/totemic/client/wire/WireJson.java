@@ -1,0 +1,186 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client.wire;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.util.JsonParserSequence;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.core.Bytes;
+import io.totemic.replicated.Place;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Calls and answers as JSON. A call with an unknown field is refused, since that may be a mistyped condition. An answer
+ * may have fields of a later build. Safe from any thread.
+ */
+@InternalApi
+public final class WireJson {
+    /** The names of all calls. */
+    public static final List<String> CALLS = Arrays.stream(
+                    Call.class.getAnnotation(JsonSubTypes.class).value())
+            .map(JsonSubTypes.Type::name)
+            .toList();
+
+    private static final int NESTING_MAX = 200;
+    private static final int TOKENS_MAX = 500_000;
+    private static final ObjectMapper RAW = mapper(false);
+    private static final ObjectMapper READABLE = mapper(true);
+    private static final ObjectReader ANSWERS =
+            RAW.readerFor(Answer[].class).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    private interface Reading<T> {
+        T from(JsonParser in) throws IOException;
+    }
+
+    private interface Writing<T> {
+        void to(T value, JsonGenerator out) throws IOException;
+    }
+
+    private WireJson() {}
+
+    private static ObjectMapper mapper(final boolean isReadable) {
+        final SimpleModule forms = new SimpleModule("totemic-client");
+        add(forms, Bytes.class, DataForms::readValue, (value, out) -> DataForms.writeValue(value, out, isReadable));
+        add(forms, EncodedKey.class, DataForms::readKey, (key, out) -> DataForms.writeKey(key, out, isReadable));
+        add(forms, Place.class, DataForms::readPlace, (place, out) -> out.writeString(place.toSortableString()));
+        final JsonFactory json = JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(NESTING_MAX)
+                        .maxTokenCount(TOKENS_MAX)
+                        .build())
+                .build();
+        return new ObjectMapper(json)
+                .registerModule(forms)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+                .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
+    }
+
+    private static <T> void add(
+            final SimpleModule module, final Class<T> type, final Reading<T> reading, final Writing<T> writing) {
+        module.addDeserializer(type, new JsonDeserializer<T>() {
+            @Override
+            public T deserialize(final JsonParser in, final DeserializationContext context) throws IOException {
+                return reading.from(in);
+            }
+        });
+        module.addSerializer(type, new JsonSerializer<T>() {
+            @Override
+            public void serialize(final T value, final JsonGenerator out, final SerializerProvider provider)
+                    throws IOException {
+                writing.to(value, out);
+            }
+        });
+    }
+
+    public static byte[] encodeCalls(final List<Call> calls) {
+        return encode(RAW, calls.toArray(Call[]::new));
+    }
+
+    /** With {@code isRaw}, all keys and values are in Base64. */
+    public static byte[] encodeAnswers(final List<Answer> answers, final boolean isRaw) {
+        return encode(isRaw ? RAW : READABLE, answers.toArray(Answer[]::new));
+    }
+
+    public static byte[] encodeAnswer(final Answer answer, final boolean isRaw) {
+        return encode(isRaw ? RAW : READABLE, answer);
+    }
+
+    private static byte[] encode(final ObjectMapper mapper, final Object message) {
+        try {
+            return mapper.writeValueAsBytes(message);
+        } catch (final JsonProcessingException e) {
+            throw new IllegalStateException("a message cannot be written as JSON", e);
+        }
+    }
+
+    /** Reads a batch. The message of the exception is meant for whoever has sent it. */
+    public static List<Call> decodeCalls(final byte[] json) throws IOException {
+        try {
+            final Call[] calls = RAW.readValue(json, Call[].class);
+            if (calls == null
+                    || calls.length == 0
+                    || calls.length > Limits.CALLS_IN_BATCH_MAX
+                    || Arrays.asList(calls).contains(null)) {
+                throw new IOException("a batch must be a list of 1 to " + Limits.CALLS_IN_BATCH_MAX + " calls");
+            }
+            return List.of(calls);
+        } catch (final JsonProcessingException e) {
+            throw explained(e);
+        }
+    }
+
+    /** Reads the fields of the call with this name. */
+    public static Call decodeCall(final String name, final byte[] json) throws IOException {
+        try (JsonParser fields = json.length == 0 ? RAW.createParser("{}") : RAW.createParser(json);
+                TokenBuffer head = new TokenBuffer(RAW, false)) {
+            if (fields.nextToken() != JsonToken.START_OBJECT) {
+                throw new IOException("the body must be a JSON object");
+            }
+            head.writeStartObject();
+            head.writeStringField("call", name);
+            return RAW.readValue(JsonParserSequence.createFlattened(false, head.asParser(), fields), Call.class);
+        } catch (final JsonProcessingException e) {
+            throw explained(e);
+        }
+    }
+
+    private static IOException explained(final JsonProcessingException e) {
+        final String path = e instanceof JsonMappingException mapping
+                ? mapping.getPath().stream()
+                        .map(step -> "/" + (step.getFieldName() == null ? step.getIndex() : step.getFieldName()))
+                        .collect(Collectors.joining())
+                : "";
+        final String why;
+        if (e instanceof UnrecognizedPropertyException unknown) {
+            why = "this field is unknown; known are " + unknown.getKnownPropertyIds();
+        } else {
+            why = e.getCause() instanceof IllegalArgumentException rule ? rule.getMessage() : e.getOriginalMessage();
+        }
+        return new IOException(path.isEmpty() ? why : path + ": " + why, e);
+    }
+
+    /** Reads the answers to so many calls. */
+    public static List<Answer> decodeAnswers(final byte[] json, final int count) throws IOException {
+        final Answer[] answers = ANSWERS.readValue(json);
+        if (answers == null || answers.length != count || Arrays.asList(answers).contains(null)) {
+            throw new IOException("the response does not have " + count + " answers");
+        }
+        return List.of(answers);
+    }
+
+    /** The sentence in the body of an HTTP error, if a node has written that. */
+    public static Optional<String> detailOf(final byte[] problem) {
+        try {
+            return Optional.ofNullable(RAW.readTree(problem).path("detail").textValue());
+        } catch (final IOException noJson) {
+            return Optional.empty();
+        }
+    }
+}
