@@ -12,7 +12,10 @@ import io.totemic.Quorum;
 import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.gateway.Gateway;
+import io.totemic.log.NodeLoggers;
 import io.totemic.management.access.TlsEngines;
 import io.totemic.management.access.UnusableFileException;
 import java.io.IOException;
@@ -34,7 +37,9 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.japi.function.Function;
 
 /**
  * The HTTP server of one node. It serves the routes of Totemic first, then those that other libraries have registered
@@ -53,6 +58,8 @@ public final class ManagementServer {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final List<Port> ports = new CopyOnWriteArrayList<>();
     private volatile InetSocketAddress httpsAddress;
+    private volatile Optional<TotemicNode> whole = Optional.empty();
+    private volatile Optional<Gateway.Keeping> keeping = Optional.empty();
     private final CompletableFuture<Done> stopping = new CompletableFuture<>();
 
     /**
@@ -68,6 +75,7 @@ public final class ManagementServer {
             final NodeAddresses addresses,
             final ManagementSettings settings) {
         this(system, NodeParts.of(node), ServedCluster.of(addresses), settings);
+        whole = Optional.of(node);
     }
 
     /**
@@ -85,6 +93,7 @@ public final class ManagementServer {
             final KeyMap keys,
             final ManagementSettings settings) {
         this(system, NodeParts.of(node), ServedCluster.of(cluster, keys), settings);
+        whole = Optional.of(node);
     }
 
     /**
@@ -151,6 +160,12 @@ public final class ManagementServer {
         return server;
     }
 
+    /** Lets clients create maps, because this node is a keeper. Call this before the start. */
+    @InternalApi
+    public void keepWith(final Gateway.Keeping keeper) {
+        keeping = Optional.of(keeper);
+    }
+
     /**
      * Binds the ports and releases them at once, to find out whether they are free before anything else is started.
      *
@@ -191,7 +206,13 @@ public final class ManagementServer {
         final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
         final CompletionStage<Done> end = stopping;
         end.thenRun(routes::close);
-        final Route all = routes.routes();
+        final ClientRoutes clients = new ClientRoutes(
+                system, gateway(), settings.access(), node.journal().host().clients());
+        end.thenRun(clients::close);
+        final Function<HttpRequest, CompletionStage<HttpResponse>> others =
+                routes.routes().handler(system);
+        final Function<HttpRequest, CompletionStage<HttpResponse>> all =
+                request -> ClientRoutes.serves(request) ? clients.answer(request) : others.apply(request);
         final CompletionStage<InetSocketAddress> plain = bind(settings.host(), settings.port(), Optional.empty(), all);
         final CompletionStage<Void> secure = settings.access()
                 .https()
@@ -201,8 +222,24 @@ public final class ManagementServer {
                 .exceptionallyCompose(failure -> stop().thenCompose(done -> CompletableFuture.failedFuture(failure)));
     }
 
+    private Optional<Gateway> gateway() {
+        if (settings.access().clientTokenFile().isEmpty()) {
+            return Optional.empty();
+        }
+        if (settings.access().https().isEmpty()) {
+            NodeLoggers.get("totemic.CLIENT").warn("Only clients on this host are admitted, because there is no HTTPS");
+        }
+        return Optional.of(new Gateway(
+                whole.orElseThrow(
+                        () -> new IllegalStateException("a server for clients must be made with a TotemicNode")),
+                keeping));
+    }
+
     private CompletionStage<InetSocketAddress> bind(
-            final String host, final int port, final Optional<TlsEngines> tls, final Route routes) {
+            final String host,
+            final int port,
+            final Optional<TlsEngines> tls,
+            final Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
         final Config config = system.settings().config();
         final Duration patience = config.getDuration("totemic.management.request-patience");
         final Config own = config.getConfig("totemic.management.server")
@@ -213,7 +250,7 @@ public final class ManagementServer {
                 own.atPath("pekko.http.server").withFallback(config),
                 tls.map(engines -> () -> Connections.withDeadline(engines.create(), system, patience)),
                 node.journal().host().clients(),
-                routes.handler(system));
+                handler);
         ports.add(bound);
         return bound.address()
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(host, port, failure)));

@@ -54,7 +54,13 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
 
     /** These settings with a token, whose holders may read entries, take backups and make changes. */
     public ManagementSettings withTokenFile(final Path file) {
-        return withAccess(new AccessSettings(access.https(), Optional.of(file), true));
+        return withAccess(new AccessSettings(access.https(), Optional.of(file), true, access.clientTokenFile()));
+    }
+
+    /** These settings with tokens for clients, one on each line of the file. Clients on other hosts also need HTTPS. */
+    public ManagementSettings withClientTokenFile(final Path file) {
+        return withAccess(
+                new AccessSettings(access.https(), access.tokenFile(), access.isWritable(), Optional.of(file)));
     }
 
     /** Loopback address, port 7626, and a timeout of two seconds. */

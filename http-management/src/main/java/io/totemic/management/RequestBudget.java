@@ -91,6 +91,17 @@ final class RequestBudget extends AllDirectives {
         if (!account.tryTake(bytes.size(), bytes.size() <= SMALL_BYTES)) {
             return refusal("a response of " + bytes.size() + " bytes");
         }
+        return whileSent(response, account);
+    }
+
+    /** A response with a strict body, which closes the account when it has been sent. */
+    HttpResponse whileSent(final HttpResponse response, final ClientBudget.Account account) {
+        final HttpEntity.Strict strict = (HttpEntity.Strict) response.entity();
+        final ByteString bytes = strict.getData();
+        if (bytes.size() <= PREPAID_BYTES) {
+            account.close();
+            return response;
+        }
         // In copied slices, so that the end of the stream says that the client has taken nearly everything.
         final Source<ByteString, NotUsed> slices = Source.fromIterator(
                         () -> IntStream.iterate(0, at -> at < bytes.size(), at -> at + SLICE_BYTES)

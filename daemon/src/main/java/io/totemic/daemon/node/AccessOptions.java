@@ -35,6 +35,12 @@ final class AccessOptions {
             description = "Bearer token that admits clients to changes, entries and backups.")
     private Path tokenFile;
 
+    @Option(
+            names = "--client-token-file",
+            paramLabel = "FILE",
+            description = "Tokens, one on each line, for programs that use locks, elections and maps.")
+    private Path clientTokenFile;
+
     @Option(names = "--http-writable", description = "Allow changes with the token or a client certificate.")
     private boolean isWritable;
 
@@ -44,7 +50,8 @@ final class AccessOptions {
      * @throws IllegalArgumentException if the options do not fit together, with a message for the operator
      */
     AccessSettings settings() {
-        final AccessSettings settings = new AccessSettings(httpsSettings(), Optional.ofNullable(tokenFile), isWritable);
+        final AccessSettings settings = new AccessSettings(
+                httpsSettings(), Optional.ofNullable(tokenFile), isWritable, Optional.ofNullable(clientTokenFile));
         if (isWritable && !settings.hasCredentials()) {
             throw new IllegalArgumentException("--http-writable needs --http-token-file or --https-client-ca");
         }

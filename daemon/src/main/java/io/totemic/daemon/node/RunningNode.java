@@ -128,8 +128,11 @@ public final class RunningNode {
             }
             onRing.accept(system, totemic);
             final InetSocketAddress httpAddress = started("its HTTP server", system, server.start());
-            CoordinatedShutdown.get(system)
-                    .addTask(CoordinatedShutdown.PhaseServiceUnbind(), "totemic-http", server::stop);
+            // Clients must still be able to release their locks while the node leaves.
+            final String phase = http.access().clientTokenFile().isPresent()
+                    ? CoordinatedShutdown.PhaseBeforeActorSystemTerminate()
+                    : CoordinatedShutdown.PhaseServiceUnbind();
+            CoordinatedShutdown.get(system).addTask(phase, "totemic-http", server::stop);
             final RekeyRequestWatcher desk = new RekeyRequestWatcher(
                     new RekeyFiles(StateDirectory.of(config, self)),
                     totemic.keys(),

@@ -14,8 +14,11 @@ import java.util.Optional;
  * @param tokenFile whoever sends its content as a bearer token may change something
  * @param isWritable whether anything can be changed; {@code pekko.management.http.route-providers-read-only = false}
  *     allows that too
+ * @param clientTokenFile each of its lines is a token that admits clients to locks, elections and maps, and to nothing
+ *     else
  */
-public record AccessSettings(Optional<HttpsSettings> https, Optional<Path> tokenFile, boolean isWritable) {
+public record AccessSettings(
+        Optional<HttpsSettings> https, Optional<Path> tokenFile, boolean isWritable, Optional<Path> clientTokenFile) {
 
     /** No HTTPS, and nobody may change anything. */
     public static final AccessSettings READ_ONLY = new AccessSettings(Optional.empty(), Optional.empty(), false);
@@ -23,6 +26,13 @@ public record AccessSettings(Optional<HttpsSettings> https, Optional<Path> token
     public AccessSettings {
         Objects.requireNonNull(https, "https");
         Objects.requireNonNull(tokenFile, "tokenFile");
+        Objects.requireNonNull(clientTokenFile, "clientTokenFile");
+    }
+
+    /** Admits no clients. */
+    public AccessSettings(
+            final Optional<HttpsSettings> https, final Optional<Path> tokenFile, final boolean isWritable) {
+        this(https, tokenFile, isWritable, Optional.empty());
     }
 
     /** Whether there is a token or an authority for clients. */
@@ -41,6 +51,14 @@ public record AccessSettings(Optional<HttpsSettings> https, Optional<Path> token
      */
     public void check() {
         https.ifPresent(TlsEngines::contextOf);
-        tokenFile.ifPresent(TokenFile::read);
+        final Optional<String> ofOperators = tokenFile.map(TokenFile::read);
+        clientTokenFile.ifPresent(file -> {
+            if (ofOperators.filter(TokenFile.readAll(file)::contains).isPresent()) {
+                throw new UnusableFileException(
+                        file,
+                        "clients need a token of their own, because that of " + tokenFile.orElseThrow()
+                                + " also opens backups");
+            }
+        });
     }
 }

@@ -15,10 +15,13 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -36,9 +39,13 @@ public final class Credentials {
 
     private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
     private static final String BEARER = "Bearer ";
+    private static final long CLIENT_TOKENS_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private record ClientTokens(List<String> tokens, long readAtNs) {}
 
     private final AccessSettings settings;
     private final Map<Path, String> complaints = new ConcurrentHashMap<>();
+    private volatile ClientTokens clientTokens = new ClientTokens(List.of(), System.nanoTime() - CLIENT_TOKENS_NS);
 
     /** Those in the files of {@code settings}. */
     public Credentials(final AccessSettings settings) {
@@ -69,16 +76,31 @@ public final class Credentials {
     }
 
     private boolean hasToken(final HttpRequest request) {
+        return hasOneOf(request, () -> settings.tokenFile().flatMap(file -> read(file, TokenFile::read)).stream()
+                .toList());
+    }
+
+    /** Whether the request has a token for clients. These come too often to read the file more than once a second. */
+    public boolean isOfClient(final HttpRequest request) {
+        if (System.nanoTime() - clientTokens.readAtNs >= CLIENT_TOKENS_NS) {
+            clientTokens = new ClientTokens(
+                    settings.clientTokenFile()
+                            .flatMap(file -> read(file, TokenFile::readAll))
+                            .orElse(List.of()),
+                    System.nanoTime());
+        }
+        return isPrivate(request) && hasOneOf(request, clientTokens::tokens);
+    }
+
+    private static boolean hasOneOf(final HttpRequest request, final Supplier<List<String>> tokens) {
         final String header =
                 request.getHeader("Authorization").map(HttpHeader::value).orElse("");
         if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             return false;
         }
         final byte[] given = header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8);
-        return settings.tokenFile()
-                .flatMap(file -> read(file, TokenFile::read))
-                .filter(token -> MessageDigest.isEqual(given, token.getBytes(StandardCharsets.UTF_8)))
-                .isPresent();
+        return tokens.get().stream()
+                .anyMatch(token -> MessageDigest.isEqual(given, token.getBytes(StandardCharsets.UTF_8)));
     }
 
     private Optional<String> subjectOf(final SslSessionInfo tls) {

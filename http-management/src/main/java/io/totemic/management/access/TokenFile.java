@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -23,6 +25,24 @@ final class TokenFile {
 
     /** The token, without white space around it; throws {@link UnusableFileException}. */
     static String read(final Path file) {
+        return checked(file, textOf(file));
+    }
+
+    /** The tokens of a file that has one on each line. */
+    static List<String> readAll(final Path file) {
+        return Arrays.stream(textOf(file).split("\\s*\\R\\s*"))
+                .map(line -> checked(file, line))
+                .toList();
+    }
+
+    private static String checked(final Path file, final String token) {
+        if (!TOKEN.matcher(token).matches()) {
+            throw new UnusableFileException(file, "a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
+        }
+        return token;
+    }
+
+    private static String textOf(final Path file) {
         try {
             // The group may read it, because that is how Kubernetes gives secrets to users other than root.
             final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
@@ -31,11 +51,9 @@ final class TokenFile {
                         file,
                         "its mode is " + PosixFilePermissions.toString(mode) + ", must give other users no access");
             }
-            final String token = new String(SmallFile.read(file), StandardCharsets.ISO_8859_1).strip();
-            if (!TOKEN.matcher(token).matches()) {
-                throw new UnusableFileException(file, "a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
-            }
-            return token;
+            return new String(SmallFile.read(file), StandardCharsets.UTF_8)
+                    .replace("\uFEFF", "")
+                    .strip();
         } catch (final IOException unreadable) {
             throw new UnusableFileException(file, unreadable);
         }

@@ -1,0 +1,222 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.lock.Locks;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.ProxyMap;
+import io.totemic.map.Reason;
+import io.totemic.map.core.Bytes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+
+/** What a node holds for one client, and the calls of that client that wait for news. Part of the actor. */
+final class ClientSession {
+    /** Beyond this, a watcher is told that any entry may have changed. */
+    private static final int NOTED_BYTES_MAX = 16 * 1024;
+
+    private static final int NOTE_BYTES = 48;
+
+    /** A call that is answered when its condition holds, or its time is over. */
+    private record Parked(Question question, long untilNs, BooleanSupplier isReady, LongFunction<Answer> answerAt) {}
+
+    private record Heartbeat(Question question, long arrivedNs, long untilNs) {}
+
+    final String id;
+    final long number;
+
+    /** The maps to which the session has written ephemeral entries. */
+    final Set<ProxyMap> maps = new LinkedHashSet<>();
+
+    private final Watches allWatches;
+    private final Runnable onLockChanged;
+    private final Map<Long, SessionLock> locks = new LinkedHashMap<>();
+    private final Map<Long, Watches.Watch> watches = new LinkedHashMap<>();
+
+    /** The changed keys of each watch that has changes; none if any key may have changed. */
+    private final Map<Long, Set<Bytes>> changes = new LinkedHashMap<>();
+
+    private final List<Parked> parked = new ArrayList<>();
+    private Heartbeat heartbeat;
+    private long notedBytes;
+    private long activeAtNs;
+
+    /** {@code onLockChanged} runs on any thread, and must lead to {@link #review}. */
+    ClientSession(
+            final String id,
+            final long number,
+            final Watches allWatches,
+            final Runnable onLockChanged,
+            final long nowNs) {
+        this.id = id;
+        this.number = number;
+        this.allWatches = allWatches;
+        this.onLockChanged = onLockChanged;
+        activeAtNs = nowNs;
+    }
+
+    private static long waitNs(final long waitMs) {
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(waitMs, Limits.WAIT_MAX.toMillis())));
+    }
+
+    void onHeartbeat(final Question question, final Call.Heartbeat call, final long nowNs) {
+        if (heartbeat != null) {
+            heartbeat.question.refuse(Reason.NOT_READY, "a later heartbeat has replaced this one");
+        }
+        heartbeat = new Heartbeat(question, nowNs, nowNs + waitNs(call.waitMs()));
+        activeAtNs = nowNs;
+    }
+
+    void onAcquire(final Question question, final Call.Acquire call, final Locks table, final long arrivedNs) {
+        if (!locks.containsKey(call.id()) && locks.size() >= Limits.LOCKS_IN_SESSION_MAX) {
+            question.refuse(
+                    Reason.FULL, "a session can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
+            return;
+        }
+        final SessionLock lock =
+                locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, onLockChanged));
+        if (!lock.isRepeatedBy(call)) {
+            question.refuse(Reason.REFUSED, "id " + call.id() + " is in use for another lock: choose a new one");
+            return;
+        }
+        final long untilNs = arrivedNs + waitNs(Objects.requireNonNullElse(call.waitMs(), Long.MAX_VALUE));
+        parked.add(new Parked(
+                question,
+                untilNs,
+                () -> lock.state() != Answer.LockState.WAITING,
+                nowNs -> lock.report(arrivedNs, nowNs)));
+    }
+
+    void onRelease(final Question question, final long lockId, final long nowNs) {
+        final SessionLock lock = locks.remove(lockId);
+        if (lock == null) {
+            question.answer(new Answer.Done());
+        } else {
+            park(question, lock.proxy.release(), atNs -> new Answer.Done(), nowNs);
+        }
+    }
+
+    void onDowngrade(final Question question, final long lockId, final long nowNs) {
+        final SessionLock lock = locks.get(lockId);
+        if (lock == null || lock.call.election() != null) {
+            question.refuse(Reason.REFUSED, "the session has no lock with id " + lockId);
+        } else {
+            park(question, lock.proxy.downgrade(), atNs -> lock.report(nowNs, atNs), nowNs);
+        }
+    }
+
+    private void park(
+            final Question question,
+            final CompletableFuture<?> until,
+            final LongFunction<Answer> answerAt,
+            final long nowNs) {
+        parked.add(new Parked(question, nowNs + Limits.WAIT_MAX.toNanos(), until::isDone, answerAt));
+        final var unused = until.thenRun(onLockChanged);
+    }
+
+    Answer onWatch(final Call.Watch call) {
+        onUnwatch(call.id());
+        final Watches.Watch watch =
+                new Watches.Watch(this, call.id(), call.map(), call.key().bytes(), call.prefix());
+        if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
+            return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
+        }
+        watches.put(call.id(), watch);
+        return new Answer.Done();
+    }
+
+    void onUnwatch(final long watchId) {
+        Optional.ofNullable(watches.remove(watchId)).ifPresent(allWatches::remove);
+        changes.remove(watchId);
+    }
+
+    /** The key is null if any may have changed. */
+    void onChanged(final long watchId, final Bytes key) {
+        if (key == null
+                || notedBytes + key.length() > NOTED_BYTES_MAX
+                || Set.of().equals(changes.get(watchId))) {
+            changes.put(watchId, Set.of());
+        } else if (changes.computeIfAbsent(watchId, absent -> new TreeSet<>()).add(key)) {
+            notedBytes += NOTE_BYTES + key.length();
+        }
+    }
+
+    boolean hasChanges() {
+        return !changes.isEmpty();
+    }
+
+    /** Answers the calls that need not wait any longer. Each answer prolongs the session, since it may carry a lease. */
+    void review(final boolean isServing, final boolean isLeaving, final long nowNs) {
+        for (final Parked call : parked) {
+            if (isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {
+                call.question.answer(call.answerAt.apply(nowNs));
+                activeAtNs = nowNs;
+            }
+        }
+        parked.removeIf(call -> call.question.isAnswered());
+        if (heartbeat != null
+                && (isLeaving
+                        || nowNs - heartbeat.untilNs >= 0
+                        || hasChanges()
+                        || locks.values().stream().anyMatch(lock -> lock.hasNews(nowNs)))) {
+            heartbeat.question.answer(new Answer.Status(
+                    isServing,
+                    isLeaving,
+                    locks.values().stream()
+                            .map(lock -> lock.report(heartbeat.arrivedNs, nowNs))
+                            .toList(),
+                    takeChanges()));
+            heartbeat = null;
+            activeAtNs = nowNs;
+        }
+    }
+
+    private List<Answer.Changed> takeChanges() {
+        final List<Answer.Changed> taken = new ArrayList<>();
+        changes.forEach((watchId, keys) -> taken.add(new Answer.Changed(
+                watchId, keys.stream().map(EncodedKey::exactly).toList())));
+        changes.clear();
+        notedBytes = 0;
+        return taken;
+    }
+
+    boolean hasRunOut(final long nowNs) {
+        return parked.isEmpty() && nowNs - activeAtNs >= Limits.SESSION_TIMEOUT.toNanos();
+    }
+
+    int locks() {
+        return locks.size();
+    }
+
+    boolean uses(final Locks table) {
+        return locks.values().stream().anyMatch(lock -> lock.table.equals(table));
+    }
+
+    /** The client has closed the session, or all its leases are long over. */
+    void end() {
+        locks.values().forEach(lock -> {
+            final var unused = lock.proxy.release();
+        });
+        watches.values().forEach(allWatches::remove);
+        parked.forEach(call -> call.question.answer(new Answer.SessionEnded()));
+        if (heartbeat != null) {
+            heartbeat.question.answer(new Answer.SessionEnded());
+        }
+    }
+}

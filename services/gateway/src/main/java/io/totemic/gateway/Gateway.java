@@ -1,0 +1,86 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.map.Reason;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Acts on one node for clients. It takes their calls, whatever has carried them, and answers each of them. Safe from
+ * any thread. Source: {@code docs/decisions/0112-clients.md}.
+ */
+@InternalApi
+public final class Gateway implements AutoCloseable {
+    private static final int PENDING_CALLS_MAX = 8_192;
+
+    /** Opens the state of a group on a keeper, or says why it does not. */
+    public interface Keeping {
+        Optional<String> keep(String group);
+    }
+
+    private final ActorRef<GatewaySignal> actor;
+    private final Set<CompletableFuture<Answer>> pending = new LinkedHashSet<>();
+    private boolean hasStopped;
+
+    /** Without {@code keeping}, clients can use only the maps that the application has opened on this node. */
+    public Gateway(final TotemicNode node, final Optional<Keeping> keeping) {
+        actor = node.services().spawn(GatewayActor.create(node, keeping, this::onStopped), "totemic-gateway");
+    }
+
+    /** Makes the calls in their order. Completes when all have their answers, on a thread that must not be held up. */
+    public CompletionStage<List<Answer>> call(final List<Call> calls) {
+        final List<Question> questions = calls.stream()
+                .map(call -> new Question(call, new CompletableFuture<>()))
+                .toList();
+        final List<CompletableFuture<Answer>> answers =
+                questions.stream().map(Question::answer).toList();
+        // Leases must be renewed also while writers keep the node busy.
+        final boolean isUrgent = calls.size() == 1 && calls.get(0) instanceof Call.InSession;
+        if (admit(answers, isUrgent)) {
+            actor.tell(new GatewaySignal.Batch(questions));
+        } else {
+            questions.forEach(
+                    question -> question.refuse(Reason.NOT_READY, "the node has too many calls pending, or has ended"));
+        }
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all -> {
+                    forget(answers);
+                    return answers.stream().map(CompletableFuture::join).toList();
+                });
+    }
+
+    private synchronized boolean admit(final List<CompletableFuture<Answer>> answers, final boolean isUrgent) {
+        return !hasStopped && pending.size() < (isUrgent ? 2 : 1) * PENDING_CALLS_MAX && pending.addAll(answers);
+    }
+
+    private synchronized void forget(final List<CompletableFuture<Answer>> answers) {
+        answers.forEach(pending::remove);
+    }
+
+    private void onStopped() {
+        final List<CompletableFuture<Answer>> left;
+        synchronized (this) {
+            hasStopped = true;
+            left = List.copyOf(pending);
+        }
+        left.forEach(answer -> answer.complete(new Answer.NotDone(Reason.UNKNOWN, "the node has ended")));
+    }
+
+    /** Asks all clients to move. The gateway stops when their sessions are closed or have run out. */
+    @Override
+    public void close() {
+        actor.tell(new GatewaySignal.Close());
+    }
+}

@@ -1,0 +1,302 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.TotemicNode;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.SchedulerClock;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Edit;
+import io.totemic.client.wire.Limits;
+import io.totemic.lock.ProxyLock;
+import io.totemic.log.NodeLoggers;
+import io.totemic.map.ProxyMap;
+import io.totemic.map.Reason;
+import io.totemic.protocol.QuorumLease;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+
+/** The sessions of one node. It passes each call to the part that makes it, and ticks while anything can run out. */
+final class GatewayActor extends AbstractBehavior<GatewaySignal> {
+    private static final Logger CLIENT = NodeLoggers.get("totemic.CLIENT");
+    private static final int SESSIONS_MAX = 1_024;
+    private static final int LOCKS_MAX = 16_384;
+    private static final Duration TICK = Duration.ofMillis(50);
+
+    /** How long a call waits for its map or table to be opened. */
+    private static final long OPENED_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
+
+    /** How long a node that leaves waits for its clients to move. Its lock tables also wait for their holders. */
+    private static final long MOVED_WITHIN_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Stands for the session of a write that has none. */
+    private static final long NO_SESSION = -1;
+
+    private record Arrival(List<Question> questions, long atNs) {}
+
+    private final TimerScheduler<GatewaySignal> timers;
+    private final TotemicNode node;
+    private final Runnable onStopped;
+    private final ActorRef<GatewaySignal> self;
+    private final SchedulerClock clock;
+    private final CompletableFuture<QuorumLease> lease;
+    private final NodeUsers.User user;
+    private final boolean expectsClients;
+    private final States states;
+    private final Watches watches;
+    private final MapRequests maps;
+    private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
+    private final List<Arrival> opening = new ArrayList<>();
+    private boolean isLeaving;
+    private long leavingSinceNs;
+    private boolean isClosed;
+
+    static Behavior<GatewaySignal> create(
+            final TotemicNode node, final Optional<Gateway.Keeping> keeping, final Runnable onStopped) {
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new GatewayActor(context, timers, node, keeping, onStopped)));
+    }
+
+    private GatewayActor(
+            final ActorContext<GatewaySignal> context,
+            final TimerScheduler<GatewaySignal> timers,
+            final TotemicNode node,
+            final Optional<Gateway.Keeping> keeping,
+            final Runnable onStopped) {
+        super(context);
+        this.timers = timers;
+        this.node = node;
+        this.onStopped = onStopped;
+        self = context.getSelf();
+        clock = SchedulerClock.of(context.getSystem());
+        lease = node.quorum().lease().exceptionally(neverStarted -> null).toCompletableFuture();
+        expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
+        states = new States(node, keeping);
+        watches = new Watches(states, map -> self.tell(new GatewaySignal.MapChanged(map)));
+        maps = new MapRequests(clock);
+        final Runnable leave = () -> self.tell(new GatewaySignal.Leaving());
+        user = node.services().users().add(leave, leave);
+    }
+
+    @Override
+    public Receive<GatewaySignal> createReceive() {
+        return newReceiveBuilder()
+                .onAnyMessage(this::onMessage)
+                .onSignal(PostStop.class, signal -> {
+                    // No lock is released here, because its client may still have a lease.
+                    user.close();
+                    onStopped.run();
+                    return this;
+                })
+                .build();
+    }
+
+    private Behavior<GatewaySignal> onMessage(final GatewaySignal message) {
+        if (message instanceof GatewaySignal.Batch batch) {
+            final Arrival arrival = new Arrival(batch.questions(), clock.nowNs());
+            if (!tryToMake(arrival)) {
+                opening.add(arrival);
+            }
+        } else if (message instanceof GatewaySignal.LockChanged changed) {
+            Optional.ofNullable(sessions.get(changed.session())).ifPresent(this::review);
+        } else if (message instanceof GatewaySignal.MapChanged changed) {
+            watches.collect(changed.map());
+            sessions.values().stream().filter(ClientSession::hasChanges).forEach(this::review);
+        } else if (message instanceof GatewaySignal.Tick) {
+            onTick(clock.nowNs());
+        } else if (message instanceof GatewaySignal.Leaving || message instanceof GatewaySignal.Close) {
+            isClosed |= message instanceof GatewaySignal.Close;
+            leavingSinceNs = isLeaving ? leavingSinceNs : clock.nowNs();
+            isLeaving = true;
+            sessions.values().forEach(this::review);
+        }
+        if (isLeaving && (sessions.isEmpty() || clock.nowNs() - leavingSinceNs >= MOVED_WITHIN_NS)) {
+            user.letGo();
+        }
+        final boolean isIdle = sessions.isEmpty() && opening.isEmpty() && maps.isIdle() && states.isIdle();
+        if (!isIdle && !timers.isTimerActive(TICK)) {
+            timers.startSingleTimer(TICK, new GatewaySignal.Tick(), TICK);
+        }
+        return isIdle && isClosed ? Behaviors.stopped() : this;
+    }
+
+    private void onTick(final long nowNs) {
+        opening.removeIf(this::tryToMake);
+        watches.onTick();
+        maps.onTick(nowNs);
+        for (final ClientSession session : List.copyOf(sessions.values())) {
+            review(session);
+            if (session.hasRunOut(nowNs)) {
+                CLIENT.info(
+                        "A client has sent no heartbeat for {} s. Its session ends, with {} requests for locks",
+                        Limits.SESSION_TIMEOUT.toSeconds(),
+                        session.locks());
+                end(session);
+            }
+        }
+        states.closeUnused(table -> sessions.values().stream().anyMatch(session -> session.uses(table)), nowNs);
+    }
+
+    private boolean isServing() {
+        return lease.getNow(null) != null && lease.join().isHeld();
+    }
+
+    private void review(final ClientSession session) {
+        session.review(isServing(), isLeaving, clock.nowNs());
+    }
+
+    private void end(final ClientSession session) {
+        sessions.remove(session.id);
+        session.end();
+        session.maps.forEach(map -> maps.evict(map, session.number));
+    }
+
+    /** Makes all calls, or returns false while the state of one is being opened. So they keep their order. */
+    private boolean tryToMake(final Arrival arrival) {
+        final long nowNs = clock.nowNs();
+        boolean arePrepared = true;
+        long waitNs = OPENED_WITHIN_NS;
+        for (final Question question : arrival.questions) {
+            refuseIfHopeless(question);
+            arePrepared &= question.isAnswered() || states.prepare(question, nowNs);
+            waitNs =
+                    question.call() instanceof Call.ToMap call ? Math.min(waitNs, MapRequests.timeoutNs(call)) : waitNs;
+        }
+        if (!arePrepared && nowNs - arrival.atNs < waitNs) {
+            return false;
+        }
+        for (final Question question : arrival.questions) {
+            // An earlier call of the batch may have closed the session.
+            refuseIfHopeless(question);
+            if (!question.isAnswered()) {
+                make(question, arrival.atNs);
+            }
+        }
+        arrival.questions.stream()
+                .filter(question -> question.call() instanceof Call.InSession)
+                .map(question -> sessions.get(sessionOf(question.call())))
+                .filter(Objects::nonNull)
+                .distinct()
+                .forEach(this::review);
+        return true;
+    }
+
+    private static String sessionOf(final Call call) {
+        if (call instanceof Call.InSession in) {
+            return String.valueOf(in.session());
+        }
+        return call instanceof Call.Write write ? write.session() : null;
+    }
+
+    private void refuseIfHopeless(final Question question) {
+        final Call call = question.call();
+        final boolean isNewWork = !(call instanceof Call.InSession) || call instanceof Call.Acquire;
+        if (sessionOf(call) != null && !sessions.containsKey(sessionOf(call))) {
+            question.answer(new Answer.SessionEnded());
+        } else if (isNewWork && isLeaving) {
+            question.refuse(Reason.NOT_READY, "the node is leaving");
+        } else if (isNewWork && !isServing()) {
+            question.refuse(Reason.NOT_QUORATE, "the node has no quorum");
+        } else if (call instanceof Call.Acquire
+                && !expectsClients
+                && node.services().primaryRule().votes().size() == 1) {
+            question.refuse(
+                    Reason.REFUSED,
+                    "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");
+        }
+    }
+
+    private void make(final Question question, final long arrivedNs) {
+        final ClientSession session = sessions.get(sessionOf(question.call()));
+        if (question.call() instanceof Call.ToMap call) {
+            states.map(call.map())
+                    .ifPresentOrElse(
+                            map -> {
+                                if (call instanceof Call.Write write
+                                        && write.changes().stream().anyMatch(Edit::ephemeral)) {
+                                    session.maps.removeIf(ProxyMap::isClosed);
+                                    session.maps.add(map);
+                                }
+                                maps.begin(question, map, session == null ? NO_SESSION : session.number, arrivedNs);
+                            },
+                            () -> states.refuseAbsent(question, call));
+        } else if (session == null) {
+            openSession(question);
+        } else {
+            makeInSession(question, session, arrivedNs);
+        }
+    }
+
+    private void openSession(final Question question) {
+        if (sessions.size() + maps.evictions() >= SESSIONS_MAX) {
+            question.refuse(Reason.FULL, "the node has " + SESSIONS_MAX + " sessions: use one client in each process");
+            return;
+        }
+        // Random, so that no session of an earlier process or gateway is mistaken for this one.
+        final UUID random = UUID.randomUUID();
+        final String id = random.toString();
+        sessions.put(
+                id,
+                new ClientSession(
+                        id,
+                        random.getMostSignificantBits(),
+                        watches,
+                        () -> self.tell(new GatewaySignal.LockChanged(id)),
+                        clock.nowNs()));
+        question.answer(new Answer.SessionOpened(
+                id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis()));
+    }
+
+    private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {
+        final Call call = question.call();
+        if (call instanceof Call.Heartbeat heartbeat) {
+            session.onHeartbeat(question, heartbeat, clock.nowNs());
+        } else if (call instanceof Call.Acquire acquire) {
+            acquire(question, acquire, session, arrivedNs);
+        } else if (call instanceof Call.Release release) {
+            session.onRelease(question, release.id(), arrivedNs);
+        } else if (call instanceof Call.Downgrade downgrade) {
+            session.onDowngrade(question, downgrade.id(), arrivedNs);
+        } else if (call instanceof Call.Watch watch) {
+            question.answer(session.onWatch(watch));
+        } else if (call instanceof Call.Unwatch unwatch) {
+            session.onUnwatch(unwatch.id());
+            question.answer(new Answer.Done());
+        } else if (call instanceof Call.CloseSession) {
+            end(session);
+            question.answer(new Answer.Done());
+        }
+    }
+
+    private void acquire(
+            final Question question, final Call.Acquire call, final ClientSession session, final long arrivedNs) {
+        if (sessions.values().stream().mapToInt(ClientSession::locks).sum() >= LOCKS_MAX) {
+            question.refuse(Reason.FULL, "the clients of one node can hold or request at most " + LOCKS_MAX + " locks");
+            return;
+        }
+        states.table(States.tableOf(call))
+                .ifPresentOrElse(
+                        table -> session.onAcquire(question, call, table, arrivedNs),
+                        () -> question.refuse(Reason.NOT_READY, "the lock table is being opened"));
+    }
+}

@@ -1,0 +1,22 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import java.util.List;
+
+/** The messages of the gateway's actor. */
+sealed interface GatewaySignal {
+    record Batch(List<Question> questions) implements GatewaySignal {}
+
+    record LockChanged(String session) implements GatewaySignal {}
+
+    record MapChanged(String map) implements GatewaySignal {}
+
+    record Tick() implements GatewaySignal {}
+
+    record Leaving() implements GatewaySignal {}
+
+    record Close() implements GatewaySignal {}
+}

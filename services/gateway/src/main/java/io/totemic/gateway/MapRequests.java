@@ -1,0 +1,169 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.calls.Reply;
+import io.totemic.calls.SchedulerClock;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Edit;
+import io.totemic.client.wire.Limits;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.ProxyMap;
+import io.totemic.map.Reason;
+import io.totemic.map.core.Bytes;
+import io.totemic.map.core.MapResult;
+import io.totemic.map.core.Stored;
+import io.totemic.payload.PlainPayloads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** The calls of clients to maps, with their deadlines. Part of the actor; answers come on the threads of the maps. */
+final class MapRequests {
+    private static final long TIMEOUT_MS = 5_000;
+
+    /** How long a map may take to say what became of a call whose time is over. */
+    private static final long VERDICT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Bytes FIRST_BOUND_KEY = Bytes.of(new byte[] {2});
+
+    private record Running(Question question, Reply<?> interest, long deadlineNs, Reason ifUnanswered) {}
+
+    private record Eviction(ProxyMap map, long session, CompletableFuture<Boolean> isComplete) {
+        static Eviction begin(final ProxyMap map, final long session) {
+            return new Eviction(map, session, map.evict(session).toCompletableFuture());
+        }
+    }
+
+    private final Scans scans;
+    private final List<Running> running = new ArrayList<>();
+    private final List<Eviction> evictions = new ArrayList<>();
+
+    MapRequests(final SchedulerClock clock) {
+        scans = new Scans(clock);
+    }
+
+    static long timeoutNs(final Call.ToMap call) {
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(
+                0,
+                Math.min(
+                        Limits.CALL_TIMEOUT_MAX.toMillis(), Objects.requireNonNullElse(call.timeoutMs(), TIMEOUT_MS))));
+    }
+
+    void begin(final Question question, final ProxyMap map, final long session, final long arrivedNs) {
+        final Call.ToMap call = (Call.ToMap) question.call();
+        if (wouldMissKeys(call, map)) {
+            question.refuse(
+                    Reason.REFUSED,
+                    "nodes write the keys of this map with a serializer of Pekko, which a client does not have");
+            return;
+        }
+        final Reply<?> interest = new Reply<>();
+        final Reason ifUnanswered =
+                call instanceof Call.Write || call instanceof Call.Destroy ? Reason.UNKNOWN : Reason.NOT_READY;
+        running.add(new Running(question, interest, arrivedNs + timeoutNs(call), ifUnanswered));
+        make(call, map, session, interest).whenComplete((answer, failure) -> {
+            if (failure == null) {
+                question.answer(answer);
+            } else if (failure.getCause() instanceof NotDoneException notDone) {
+                // Another node may still have the map.
+                final boolean hasEnded = notDone.reason() == Reason.REFUSED && map.isClosed();
+                question.refuse(hasEnded ? Reason.NOT_READY : notDone.reason(), notDone.explanation());
+            } else {
+                question.refuse(ifUnanswered, "the call has not ended within its timeout");
+            }
+        });
+    }
+
+    /** Whether the client spells a key as CBOR that the nodes spell otherwise, so that each would see its own entry. */
+    private static boolean wouldMissKeys(final Call.ToMap call, final ProxyMap map) {
+        final EncodedKey key =
+                call instanceof Call.Write write && !write.changes().isEmpty()
+                        ? write.changes().get(0).key()
+                        : call instanceof Call.Get get ? get.key() : null;
+        if (key == null || key.isExact() || key.bytes().compareTo(FIRST_BOUND_KEY) >= 0) {
+            return false;
+        }
+        final SortedMap<Bytes, Stored> later = map.local().entries().tailMap(FIRST_BOUND_KEY);
+        return !later.isEmpty()
+                && PlainPayloads.isBound(later.firstKey().content())
+                && PlainPayloads.toJson(key.bytes().content())
+                        .filter(json -> json.isObject())
+                        .isPresent();
+    }
+
+    private CompletionStage<Answer> make(
+            final Call.ToMap call, final ProxyMap map, final long session, final Reply<?> interest) {
+        if (call instanceof Call.Write write) {
+            final EncodedWrites writes = new EncodedWrites(
+                    write.changes().stream().map(Edit::toChange).toList(),
+                    write.changes().stream().map(Edit::key).toList(),
+                    write.returnFormer(),
+                    !write.allSpellings(),
+                    session);
+            return map.write(writes, interest).thenApply(MapRequests::answerOf);
+        }
+        if (call instanceof Call.Destroy) {
+            return map.destroy(interest).thenApply(done -> new Answer.Done());
+        }
+        if (call instanceof Call.Scan scan) {
+            return scans.resume(scan).map(CompletableFuture::completedStage).orElseGet(() -> map.read(interest)
+                    .thenApply(moment -> scans.begin(scan, moment)));
+        }
+        return map.read(interest).thenApply(moment -> {
+            final Optional<Stored> found =
+                    call instanceof Call.Get get ? get.key().in(moment.state()) : Optional.empty();
+            return new Answer.Entries(
+                    moment.place(),
+                    moment.state().entries().size(),
+                    found.map(Answer.Item::of).stream().toList(),
+                    null);
+        });
+    }
+
+    private static Answer answerOf(final MapResult result) {
+        if (result instanceof MapResult.Unmet unmet) {
+            return new Answer.Unmet(unmet.change(), Answer.Item.of(unmet.current()));
+        }
+        final MapResult.Written written = (MapResult.Written) result;
+        return new Answer.Written(written.version(), written.isFormerKnown(), Answer.Item.of(written.former()));
+    }
+
+    /** Removes the ephemeral entries of a session that has ended. */
+    void evict(final ProxyMap map, final long session) {
+        evictions.add(Eviction.begin(map, session));
+    }
+
+    int evictions() {
+        return evictions.size();
+    }
+
+    void onTick(final long nowNs) {
+        running.removeIf(call -> call.question.isAnswered());
+        for (final Running call : running) {
+            if (nowNs - call.deadlineNs >= VERDICT_NS) {
+                call.question.refuse(call.ifUnanswered, "the map has not answered within the timeout");
+            }
+            if (nowNs - call.deadlineNs >= 0) {
+                call.interest.cancel(false);
+            }
+        }
+        evictions.removeIf(each -> each.isComplete.getNow(false));
+        evictions.replaceAll(each -> each.isComplete.isDone() ? Eviction.begin(each.map, each.session) : each);
+        scans.onTick(nowNs);
+    }
+
+    boolean isIdle() {
+        return running.isEmpty() && evictions.isEmpty() && scans.isIdle();
+    }
+}

@@ -1,0 +1,25 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.map.Reason;
+import java.util.concurrent.CompletableFuture;
+
+/** A call, and where its answer goes. The first answer counts. Safe from any thread. */
+record Question(Call call, CompletableFuture<Answer> answer) {
+    void answer(final Answer given) {
+        answer.complete(given);
+    }
+
+    void refuse(final Reason reason, final String explanation) {
+        answer(new Answer.NotDone(reason, explanation));
+    }
+
+    boolean isAnswered() {
+        return answer.isDone();
+    }
+}

@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.TotemicNode;
+import io.totemic.calls.OpenStates;
+import io.totemic.client.wire.Call;
+import io.totemic.lock.Candidate;
+import io.totemic.lock.Locks;
+import io.totemic.lock.ProxyLock;
+import io.totemic.map.ProxyMap;
+import io.totemic.map.Reason;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** Finds the maps and lock tables that clients name, and has them opened if need be. Part of the actor. */
+final class States {
+    /** Clients get no new map or election while so many states are open on their node. */
+    static final int OPEN_MAX = 200;
+
+    private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private record OwnTable(Locks table, long usedAtNs) {}
+
+    private final TotemicNode node;
+    private final OpenStates open;
+    private final Optional<Gateway.Keeping> keeping;
+
+    /** The tables that a node has opened for its clients because it is no keeper. */
+    private final Map<String, OwnTable> ownTables = new TreeMap<>();
+
+    States(final TotemicNode node, final Optional<Gateway.Keeping> keeping) {
+        this.node = node;
+        this.keeping = keeping;
+        open = node.services().resources().openStates();
+    }
+
+    static String tableOf(final Call.Acquire call) {
+        return call.election() == null ? ProxyLock.DEFAULT_TABLE : Candidate.TABLE_PREFIX + call.election();
+    }
+
+    Optional<ProxyMap> map(final String name) {
+        return open.find(ProxyMap.groupOf(name), ProxyMap.class, ProxyMap::isClosed);
+    }
+
+    Optional<Locks> table(final String name) {
+        return open.find(ProxyLock.groupOf(name), Locks.class, Locks::isClosed);
+    }
+
+    /** Returns whether the question need not wait: its state is open, or it has been refused. */
+    boolean prepare(final Question question, final long nowNs) {
+        if (question.call() instanceof Call.ToMap call && map(call.map()).isEmpty()) {
+            if (call.create() && keeping.isPresent() && hasRoomFor(question)) {
+                keep(ProxyMap.groupOf(call.map()), question);
+            }
+            return question.isAnswered();
+        }
+        if (question.call() instanceof Call.Acquire call && table(tableOf(call)).isEmpty()) {
+            if (call.election() == null || hasRoomFor(question)) {
+                openTable(tableOf(call), question, nowNs);
+            }
+            return question.isAnswered();
+        }
+        return true;
+    }
+
+    private boolean hasRoomFor(final Question question) {
+        if (open.size() >= OPEN_MAX) {
+            question.refuse(
+                    Reason.FULL,
+                    OPEN_MAX
+                            + " maps and elections are open on this node, and clients may add no more: destroy maps that are not needed");
+        }
+        return !question.isAnswered();
+    }
+
+    private void keep(final String group, final Question question) {
+        keeping.orElseThrow().keep(group).ifPresent(why -> question.refuse(Reason.FULL, why));
+    }
+
+    private void openTable(final String name, final Question question, final long nowNs) {
+        if (keeping.isPresent()) {
+            keep(ProxyLock.groupOf(name), question);
+            return;
+        }
+        try {
+            ownTables.put(name, new OwnTable(Locks.open(node, name), nowNs));
+        } catch (final IllegalStateException noRoom) {
+            question.refuse(Reason.FULL, noRoom.getMessage());
+        }
+    }
+
+    /** Answers a call whose map has not appeared. */
+    void refuseAbsent(final Question question, final Call.ToMap call) {
+        if (keeping.isEmpty()) {
+            question.refuse(
+                    Reason.NOT_READY,
+                    "map " + call.map() + " is not open on node " + node.self()
+                            + ", which is no keeper: open the map in its application");
+        } else if (call.create()) {
+            question.refuse(Reason.NOT_READY, "map " + call.map() + " is being opened");
+        } else {
+            question.refuse(Reason.REFUSED, "map " + call.map() + " does not exist, or was destroyed");
+        }
+    }
+
+    void closeUnused(final Predicate<Locks> isInUse, final long nowNs) {
+        ownTables.replaceAll((name, own) -> isInUse.test(own.table) ? new OwnTable(own.table, nowNs) : own);
+        ownTables.values().stream()
+                .filter(own -> nowNs - own.usedAtNs > UNUSED_NS)
+                .forEach(own -> own.table.close());
+        ownTables.values().removeIf(own -> own.table.isClosed());
+    }
+
+    boolean isIdle() {
+        return ownTables.isEmpty();
+    }
+}
