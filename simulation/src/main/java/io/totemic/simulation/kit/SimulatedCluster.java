@@ -61,12 +61,14 @@ public final class SimulatedCluster {
     private final NodeSet all;
     private final SplittableRandom random;
     private final List<Consumer<NodeId>> onStarted = new ArrayList<>();
+    private final ClientNetwork clients = new ClientNetwork(this);
 
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
         this.seed = seed;
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
+        onStarted.add(clients::onStarted);
         run.onStarted(node -> List.copyOf(onStarted).forEach(action -> action.accept(node)));
     }
 
@@ -443,6 +445,28 @@ public final class SimulatedCluster {
         return services;
     }
 
+    /** Makes these nodes keepers, now and after each start. Open no maps or locks on them. Call it before any client. */
+    public SimulatedCluster keepOn(final int... nodes) {
+        final Consumer<NodeId> keep = node -> {
+            if (nodes(nodes).contains(node)) {
+                clients.startKeeper(node);
+            }
+        };
+        onStarted.add(keep);
+        up().forEach(keep);
+        return this;
+    }
+
+    /** Starts a client that tries these nodes in this order, or all nodes if none is given. */
+    public SimulatedClient client(final int... servers) {
+        return new SimulatedClient(
+                this,
+                clients,
+                servers.length == 0
+                        ? all.asList()
+                        : Arrays.stream(servers).mapToObj(NodeId::of).toList());
+    }
+
     /** Creates a probe that receives messages of this type from actors. */
     public <T> Probe<T> probe(final Class<T> type) {
         final Probe<T> probe = new Probe<>(this);
@@ -485,6 +509,10 @@ public final class SimulatedCluster {
 
     private void proceed(final long untilNs) {
         try {
+            while (!clients.isIdle() && run.nowNs() < untilNs) {
+                clients.runDue(run.nowNs());
+                run.runUntil(Math.min(untilNs, run.nowNs() + LOOK_NS));
+            }
             run.runUntil(untilNs);
         } catch (final IllegalStateException e) {
             throw failure(e.getMessage(), e);
