@@ -6,13 +6,15 @@ package io.totemic.simulation.histories;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
-import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -30,15 +32,20 @@ final class DurableFaults {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
-    private final PerNode<DurableClient.Order> clients;
-    private final DurableHistory history;
+    private final BiConsumer<Integer, DurableClient.Order> orders;
+    private final Consumer<String> count;
+    private final BooleanSupplier hasEachNodeServed;
     private final List<Integer> fragile;
 
     DurableFaults(
-            final SimulatedCluster cluster, final PerNode<DurableClient.Order> clients, final DurableHistory history) {
+            final SimulatedCluster cluster,
+            final BiConsumer<Integer, DurableClient.Order> orders,
+            final Consumer<String> count,
+            final BooleanSupplier hasEachNodeServed) {
         this.cluster = cluster;
-        this.clients = clients;
-        this.history = history;
+        this.orders = orders;
+        this.count = count;
+        this.hasEachNodeServed = hasEachNodeServed;
         random = cluster.random();
         fragile = some(cluster.all().size() - majority());
     }
@@ -99,11 +106,11 @@ final class DurableFaults {
 
     /** A bare majority returns, which need not be the one that has stored most. */
     private void blackout() {
-        history.count("blackouts");
+        count.accept("blackouts");
         for (final int node : some(cluster.all().size())) {
             cluster.crash(node).runFor(Duration.ofNanos(1_000L * random.nextInt(BLACKOUT_STEP_MAX_US)));
         }
-        if (history.hasEachNodeServed() && random.nextInt(3) == 0) {
+        if (hasEachNodeServed.getAsBoolean() && random.nextInt(3) == 0) {
             fragile.forEach(this::spoilFiles);
         }
         cluster.heal();
@@ -112,7 +119,7 @@ final class DurableFaults {
     }
 
     private void spoilFiles(final int node) {
-        history.count("damaged or lost disks");
+        count.accept("damaged or lost disks");
         if (random.nextInt(4) == 0) {
             cluster.loseDisk(node);
         } else {
@@ -122,7 +129,7 @@ final class DurableFaults {
 
     /** The same within one ring, where those return first that have stored least. */
     private void restartReplicas() {
-        history.count("restarts of all replicas");
+        count.accept("restarts of all replicas");
         final List<Integer> behind = some(majority());
         behind.forEach(cluster::failDurableWrites);
         cluster.runFor(Duration.ofMillis(random.nextInt(INTERVAL_MAX_MS)));
@@ -137,7 +144,7 @@ final class DurableFaults {
     }
 
     private void tell(final List<Integer> nodes, final DurableClient.Order order) {
-        nodes.stream().filter(node -> cluster.view(node).isUp()).forEach(node -> clients.tell(node, order));
+        nodes.stream().filter(node -> cluster.view(node).isUp()).forEach(node -> orders.accept(node, order));
     }
 
     private int majority() {

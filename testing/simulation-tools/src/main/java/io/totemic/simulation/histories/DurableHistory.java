@@ -96,7 +96,8 @@ final class DurableHistory implements History {
         });
         catchUps.mixBuilds();
         cluster.start();
-        new DurableFaults(cluster, clients, this).inject(FAULTS, new SideFaults(cluster, variation));
+        new DurableFaults(cluster, clients::tell, this::count, this::hasEachNodeServed)
+                .inject(FAULTS, new SideFaults(cluster, variation));
         if (mistakes.isEmpty()) {
             cluster.awaitOneRing().runFor(SERVED);
             isOpen = false;

@@ -74,7 +74,19 @@ public enum HistoryKind {
     REPLACEMENTS(cluster -> new ReplacementHistory(cluster)),
 
     /** A group on many nodes with {@code silence}, which must get over a cut host, a cut rack and restarts quickly. */
-    MANY_NODES(ManyNodesHistory::new);
+    MANY_NODES(ManyNodesHistory::new),
+
+    /** {@link #SHARED_MAP} with one node as keeper. */
+    KEPT_MAP(cluster -> new SharedMapHistory(cluster, false).withKeeper()),
+
+    /** The same with a durable map, under the faults of {@link #DURABLE}. */
+    KEPT_DURABLE(cluster -> new SharedMapHistory(cluster, false).withKeeper().withBlackouts()),
+
+    /** {@link #PEOPLE} with one host as keeper. */
+    KEPT_PEOPLE((simulation, settings) -> {
+        final OtherClusters others = new OtherClusters(simulation, settings, Operator.NAME);
+        return cluster -> new PeopleHistory(cluster, others).withKeeper();
+    });
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

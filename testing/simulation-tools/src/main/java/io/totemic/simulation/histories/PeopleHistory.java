@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation.histories;
 
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FaultProfile;
@@ -37,12 +39,19 @@ final class PeopleHistory implements History {
     private Tenants tenants;
     private Operator operator;
     private Variation variation;
+    private NodeSet keepers = NodeSet.EMPTY;
 
     /** For this cluster, in which all nodes are down. */
     PeopleHistory(final SimulatedCluster cluster, final OtherClusters others) {
         this.cluster = cluster;
         variation = Variation.plain(cluster.all().size());
         this.others = others;
+    }
+
+    /** Lets one host run a keeper in place of the application. Returns this object. */
+    PeopleHistory withKeeper() {
+        keepers = KeeperNode.of(cluster);
+        return this;
     }
 
     @Override
@@ -53,6 +62,7 @@ final class PeopleHistory implements History {
     @Override
     public List<String> run() {
         tenants = new Tenants(cluster, "own", variation);
+        tenants.keepOn(keepers);
         operator = new Operator(
                 cluster, tenants, others, variation, what -> counts.merge(what, 1L, Long::sum), this::runFor);
         final SideFaults side = new SideFaults(cluster, variation);
@@ -115,8 +125,7 @@ final class PeopleHistory implements History {
         final long keys = tenants.keys();
         final long grants = tenants.grants();
         final BooleanSupplier serves = () -> operator.isContent()
-                && tenants.keys() > keys
-                && tenants.grants() > grants
+                && ((tenants.keys() > keys && tenants.grants() > grants) || hasOnlyKeepers())
                 && operator.nodes().stream()
                         .allMatch(node -> tenants.hasReadSince(node, healed)
                                 && tenants.complaintsOf(node).isEmpty());
@@ -129,6 +138,12 @@ final class PeopleHistory implements History {
         tenants.check(serves.getAsBoolean(), () -> operator.nodes().stream()
                 .map(node -> "\n  " + cluster.view(node) + " " + tenants.complaintsOf(node))
                 .collect(Collectors.joining("", "Rest: the cluster does not serve:", "")));
+        keepers.and(cluster.up()).forEach(keeper -> tenants.checkKept(keeper, keys));
+    }
+
+    /** The operator may remove all hosts that write. */
+    private boolean hasOnlyKeepers() {
+        return operator.nodes().stream().map(NodeId::of).allMatch(keepers::contains);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.Snapshot;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Clients on all nodes use a {@link ReplicatedMap} under faults.
@@ -57,6 +59,7 @@ final class SharedMapHistory implements History {
     private static final Duration HEALED = Duration.ofSeconds(2);
     private static final Duration LAST = Duration.ofSeconds(10);
     private static final int PAUSE_MAX_MS = 3_000;
+    private static final int LOG_BYTES = 8_000;
 
     /** A watcher decodes the whole map at one place in this many, and otherwise only what has changed. */
     private static final int COMPARED = 16;
@@ -71,6 +74,7 @@ final class SharedMapHistory implements History {
     private final TreeMap<Integer, Call> open = new TreeMap<>();
     private final List<Operation<SharedMapAct, Object>> operations = new ArrayList<>();
     private final TreeSet<NodeId> knowing = new TreeSet<>();
+    private final TreeSet<NodeId> served = new TreeSet<>();
     private final TreeMap<String, Integer> lastCalls = new TreeMap<>();
     private final TreeMap<NodeId, Long> lastStarts = new TreeMap<>();
     private final TreeMap<NodeId, Map<String, Entry<Long>>> followed = new TreeMap<>();
@@ -87,6 +91,8 @@ final class SharedMapHistory implements History {
     private long values;
     private boolean isClosed;
     private Variation variation;
+    private NodeSet keepers = NodeSet.EMPTY;
+    private boolean hasBlackouts;
 
     /** For this cluster, in which all nodes are down. {@code isReadLocally} plants reads that may be stale. */
     SharedMapHistory(final SimulatedCluster cluster, final boolean isReadLocally) {
@@ -94,6 +100,18 @@ final class SharedMapHistory implements History {
         variation = Variation.plain(cluster.all().size());
         this.isReadLocally = isReadLocally;
         catchUps = new CatchUps(cluster, "totemic.map/shared", counts);
+    }
+
+    /** Lets one node run a keeper, and no client. Returns this object. */
+    SharedMapHistory withKeeper() {
+        keepers = KeeperNode.of(cluster);
+        return this;
+    }
+
+    /** Makes the map durable, and puts it through {@link DurableFaults}. Returns this object. */
+    SharedMapHistory withBlackouts() {
+        hasBlackouts = true;
+        return this;
     }
 
     @Override
@@ -113,6 +131,17 @@ final class SharedMapHistory implements History {
 
     @Override
     public List<String> run() {
+        if (hasBlackouts) {
+            // The replicas of a map end only with their nodes, so orders for them are dropped.
+            final DurableFaults faults = new DurableFaults(
+                    cluster,
+                    (node, order) -> {},
+                    this::count,
+                    () -> served.size() == cluster.all().size());
+            return run(
+                    MapSettings.of(String.class, Long.class).durable(LOG_BYTES),
+                    maps -> faults.inject(FAULTS, new SideFaults(cluster, variation)));
+        }
         return run(MapSettings.of(String.class, Long.class), maps -> {
             final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
                     .with(variation)
@@ -128,11 +157,17 @@ final class SharedMapHistory implements History {
         final RingLog rings = new RingLog(cluster, knowing::contains);
         final PerNode<Command<String, Long>> maps = cluster.spawnOnEach(
                 "map",
-                node -> ReplicatedMap.create(
-                        node, "shared", variation.applyTo(settings).withTimeout(PATIENCE)));
+                node -> keepers.contains(node.self())
+                        ? Behaviors.empty()
+                        : ReplicatedMap.create(
+                                node, "shared", variation.applyTo(settings).withTimeout(PATIENCE)));
         cluster.spawnOnEach("client", node -> {
             knowing.remove(node.self());
             followed.remove(node.self());
+            if (keepers.contains(node.self())) {
+                KeeperNode.start(node, "shared", () -> onServing(node.self()));
+                return Behaviors.empty();
+            }
             return SharedMapClient.create(
                     node.self(), ReplicatedMap.of(maps.on(node.self().value())), this);
         });
@@ -144,9 +179,10 @@ final class SharedMapHistory implements History {
         cluster.awaitOneRing().runFor(HEALED);
         isClosed = true;
         cluster.runFor(LAST);
-        readLast(ReplicatedMap.of(maps.on(1)));
+        final NodeId reader = cluster.all().minus(keepers).asList().get(0);
+        readLast(ReplicatedMap.of(maps.on(reader.value())));
         counts.putAll(rings.counts());
-        checkRest();
+        checkRest(reader);
         final String mistake = new LinearizabilityChecker<>(SharedMapAct.MODEL).mistakeOf(operations);
         if (mistake != null) {
             mistakes.add("Linearizability: " + mistake);
@@ -164,11 +200,18 @@ final class SharedMapHistory implements History {
         answered(call, read, null);
     }
 
-    private void checkRest() {
-        final Map<String, Entry<Long>> first = followed.get(NodeId.of(1));
-        for (final NodeId node : cluster.all()) {
+    private void checkRest(final NodeId reader) {
+        final Map<String, Entry<Long>> first = followed.get(reader);
+        for (final NodeId keeper : keepers) {
+            final var kept = KeeperNode.revisionsOn(cluster.totemic(keeper.value()), "shared");
+            if (kept.isEmpty() || !kept.equals(KeeperNode.revisionsOn(cluster.totemic(reader.value()), "shared"))) {
+                mistakes.add("Rest: at the end the keeper has " + kept + ", and node " + reader + " " + first);
+            }
+        }
+        for (final NodeId node : cluster.all().minus(keepers)) {
             if (!first.equals(followed.get(node))) {
-                mistakes.add("Rest: at the end node " + node + " has " + followed.get(node) + ", and node 1 " + first);
+                mistakes.add("Rest: at the end node " + node + " has " + followed.get(node) + ", and node " + reader
+                        + " " + first);
             }
         }
         first.forEach((key, entry) -> {
@@ -191,10 +234,15 @@ final class SharedMapHistory implements History {
     // What watchers are notified of.
 
     void whole(final NodeId node, final Snapshot<String, Long> map) {
-        knowing.add(node);
-        catchUps.onServing(node);
+        onServing(node);
         followed.put(node, map.toMap());
         checkServed(node, map);
+    }
+
+    private void onServing(final NodeId node) {
+        knowing.add(node);
+        served.add(node);
+        catchUps.onServing(node);
     }
 
     void changed(final NodeId node, final Set<?> keys, final Snapshot<String, Long> map) {

@@ -10,6 +10,8 @@ import io.totemic.TotemicNode;
 import io.totemic.lock.LockTable;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
@@ -81,6 +83,7 @@ final class Tenants {
     private long calls;
     private long grants;
     private boolean areTimely = true;
+    private NodeSet keepers = NodeSet.EMPTY;
 
     /** For this cluster, whose keys begin with this prefix. */
     Tenants(final SimulatedCluster cluster, final String prefix) {
@@ -99,6 +102,19 @@ final class Tenants {
                 return Behaviors.receiveMessage(tenant::onStep);
             }));
         });
+    }
+
+    /** Lets these nodes run a keeper in place of the application. Call it before they start. */
+    void keepOn(final NodeSet nodes) {
+        keepers = nodes;
+    }
+
+    /** If this keeper serves, it must have the first so many keys that were seen. */
+    void checkKept(final NodeId keeper, final long count) {
+        KeeperNode.revisionsOn(cluster.totemic(keeper.value()), GROUP)
+                .ifPresent(kept -> check(
+                        seen.stream().limit(count).allMatch(kept::containsKey),
+                        () -> "Durability: the keeper misses confirmed keys"));
     }
 
     /** Nodes may be late beyond the bound that a lock allows, so that only tokens protect it. */
@@ -175,13 +191,20 @@ final class Tenants {
         private Tenant(final TotemicNode totemic, final ActorContext<Step> context, final TimerScheduler<Step> timers) {
             this.timers = timers;
             node = totemic.self().value();
-            map = ReplicatedMap.of(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
-            table = context.spawn(LockTable.create(totemic, GROUP), "table");
+            final boolean isKeeper = keepers.contains(totemic.self());
+            map = isKeeper
+                    ? null
+                    : ReplicatedMap.of(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
+            table = isKeeper ? null : context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
             totemic.services()
                     .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new OfQuorum(changed.status()))));
-            context.getSelf().tell(new Call());
+            if (isKeeper) {
+                KeeperNode.start(totemic, GROUP, () -> lastRead = cluster.now());
+            } else {
+                context.getSelf().tell(new Call());
+            }
         }
 
         private Behavior<Step> onStep(final Step step) {

@@ -71,13 +71,13 @@ public record Variation(
 
     private static Set<Setting> settingsOf(final HistoryKind kind) {
         return switch (kind) {
-            case SHARED_MAP, CALLERS -> EnumSet.allOf(Setting.class);
+            case SHARED_MAP, KEPT_MAP, KEPT_DURABLE, CALLERS -> EnumSet.allOf(Setting.class);
             case MAP, SINGLETON, SINGLETON_PAUSED, LOCK_TABLE, LOCK_TABLE_PAUSED, DURABLE, LEASED_READS ->
                 EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));
             case LARGE_LOCK_TABLE, ROLLING_RESTARTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
             // The operator gives the nodes votes that a device does not allow.
-            case PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));
+            case PEOPLE, KEPT_PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));
             // It draws the quorum options itself, the device among them.
             case REPLACEMENTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS);
             // Each node has timers of its own, silence among them.
@@ -93,8 +93,8 @@ public record Variation(
         return switch (kind) {
             // A majority must remain beside the source and the receiver of the state.
             case LARGE_MAP, LARGE_LOCK_TABLE -> List.of(5, 5, 6);
-            // The operator runs the cluster on some of these hosts.
-            case PEOPLE -> List.of(3, 4, 5, 5);
+            // The operator runs the cluster on some of these hosts. A keeper matters most in a small cluster.
+            case PEOPLE, KEPT_PEOPLE, KEPT_MAP, KEPT_DURABLE -> List.of(3, 4, 5, 5);
             case MANY_NODES -> List.of(8, 8, 12, 16);
             default -> List.of(3, 3, 4, 4, 5, 5, 6, 7);
         };

@@ -1,0 +1,68 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import io.totemic.TotemicNode;
+import io.totemic.inspection.Content;
+import io.totemic.keeper.Keeper;
+import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.ReplicaRegistry;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** The node of a history that runs a keeper in place of the application. */
+final class KeeperNode {
+
+    private static final Duration INTERVAL = Duration.ofMillis(50);
+
+    private record Look() {}
+
+    private KeeperNode() {}
+
+    /** One of the first three nodes, which all histories have. */
+    static NodeSet of(final SimulatedCluster cluster) {
+        return SimulatedCluster.nodes(
+                1 + Math.floorMod(cluster.seed(), Math.min(3, cluster.all().size())));
+    }
+
+    /** The revision of each entry of this map, by its encoded key; empty unless the replica on the node serves. */
+    static Optional<Map<String, String>> revisionsOn(final TotemicNode node, final String map) {
+        return served(node, map).map(entries -> entries.from()
+                .apply("")
+                .collect(Collectors.toMap(Content.MapEntry::position, Content.MapEntry::revision)));
+    }
+
+    static boolean serves(final TotemicNode node, final String map) {
+        return served(node, map).isPresent();
+    }
+
+    private static Optional<Content.Entries> served(final TotemicNode node, final String map) {
+        final ReplicaRegistry.Status serving = new ReplicaRegistry.Status("totemic.map/" + map, true, "");
+        return node.services().registry().inspect().stream()
+                .filter(replica -> replica.status().equals(serving))
+                .findFirst()
+                .map(replica -> (Content.Entries) replica.content());
+    }
+
+    /** Starts a keeper, and runs {@code onServing} again and again while its replica of this map serves. */
+    static void start(final TotemicNode node, final String map, final Runnable onServing) {
+        Keeper.start(node);
+        final Behavior<Look> watcher = Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(new Look(), INTERVAL);
+            return Behaviors.receiveMessage(look -> {
+                if (serves(node, map)) {
+                    onServing.run();
+                }
+                return Behaviors.same();
+            });
+        });
+        node.services().spawn(watcher, "keeper-watcher");
+    }
+}
