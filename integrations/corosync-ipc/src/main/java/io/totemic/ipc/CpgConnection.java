@@ -21,6 +21,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.spi.Keeping;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +53,8 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     /** Beginnings of the names of groups whose members in the node would have to hold whatever a client sends. */
     private static final List<String> OWN_GROUPS = List.of(
             ClusterCommands.GROUP,
+            Keeping.KEEPERS,
+            Keeping.VOTERS,
             BUDGET_GROUP,
             FILES_GROUP,
             "totemic.members",
