@@ -110,6 +110,8 @@
     <prometheus-metrics.version>1.4.3</prometheus-metrics.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <!-- the oldest line that the starter supports -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <shedlock.version>6.10.0</shedlock.version>
     <axe-core.version>4.10.1</axe-core.version>
     <selenium.version>4.46.0</selenium.version>
@@ -399,7 +401,7 @@
               <!-- of all modules, whether they are published or not -->
               <skipNotDeployed>false</skipNotDeployed>
               <!-- but without these, so that no scanner takes Spring or Awaitility for a part of Totemic -->
-              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot-starter,totemic-waits</excludeArtifactId>
+              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot-starter,totemic-system-tests,totemic-benchmarks,totemic-waits</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

@@ -8,6 +8,7 @@ import io.totemic.systemtests.budget.BudgetScenario;
 import io.totemic.systemtests.clients.GreedyClientsScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
+import io.totemic.systemtests.keepers.KeepersScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
 import io.totemic.systemtests.member.MapMemberCommand;
 import io.totemic.systemtests.member.MemberCommand;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Command;
             IdleLinksScenario.class,
             IdleScenario.class,
             InterfacesScenario.class,
+            KeepersScenario.class,
             KillsScenario.class,
             LinksScenario.class,
             LossScenario.class,

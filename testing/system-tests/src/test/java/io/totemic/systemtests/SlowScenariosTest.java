@@ -59,6 +59,7 @@ final class SlowScenariosTest {
                 "greedy-clients",
                 "idle-links",
                 "interfaces",
+                "keepers",
                 "links",
                 "links --mode active",
                 "lost-group",
