@@ -4,11 +4,13 @@
  */
 package io.totemic.management;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.Replicas;
 import io.totemic.budget.StateUse;
 import io.totemic.inspection.Content;
 import io.totemic.management.Paging.PageView;
 import io.totemic.management.status.StateKind;
+import io.totemic.payload.PlainPayloads;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.ReplicaRegistry.Inspection;
 import java.util.List;
@@ -88,10 +90,12 @@ final class StateLists {
     }
 
     private final List<Inspection> all;
+    private final boolean isKeeper;
     private final Map<String, StateUse> uses;
 
     StateLists(final Replicas replicas) {
         all = replicas.resources().registry().inspect();
+        isKeeper = replicas.resources().registry().keeping().isKeeper();
         uses = replicas.resources().budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }
@@ -204,7 +208,7 @@ final class StateLists {
                 election.status().reason());
     }
 
-    private static EntryView entryView(final Inspection map, final Content.MapEntry entry) {
+    private EntryView entryView(final Inspection map, final Content.MapEntry entry) {
         return new EntryView(
                 textOf(entry.key()),
                 textOf(entry.value()),
@@ -215,7 +219,7 @@ final class StateLists {
                 isServing(map));
     }
 
-    private static String textOf(final Supplier<?> decoder) {
+    private String textOf(final Supplier<?> decoder) {
         try {
             final String text = render(decoder.get());
             return text.length() > TEXT_MAX_CHARACTERS ? text.substring(0, TEXT_MAX_CHARACTERS) + "..." : text;
@@ -224,7 +228,13 @@ final class StateLists {
         }
     }
 
-    private static String render(final Object value) {
+    private String render(final Object value) {
+        // A keeper knows no classes, and has the bytes that the nodes and clients have written.
+        final Optional<JsonNode> plain =
+                value instanceof byte[] bytes && isKeeper ? PlainPayloads.toJson(bytes) : Optional.empty();
+        if (plain.isPresent()) {
+            return plain.get().isTextual() ? plain.get().asText() : plain.get().toString();
+        }
         try {
             return value instanceof String text ? text : JsonAnswers.text(value);
         } catch (final IllegalStateException notJson) {

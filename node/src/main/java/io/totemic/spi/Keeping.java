@@ -93,6 +93,11 @@ public final class Keeping {
         keepers = now;
     }
 
+    /** Whether this node is a keeper that has found its states. */
+    public boolean isKeeper() {
+        return !keepers.isEmpty();
+    }
+
     public NodeSet keepers() {
         return keepers;
     }

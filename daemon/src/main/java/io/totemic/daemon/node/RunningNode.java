@@ -124,7 +124,7 @@ public final class RunningNode {
             server.tryPort();
             started("the node", system, instrumentation.start(totemic, TotemicSettings.of(config, self)));
             if (config.system().isKeeper()) {
-                Keeper.start(totemic);
+                server.keepWith(Keeper.start(totemic)::keep);
             }
             onRing.accept(system, totemic);
             final InetSocketAddress httpAddress = started("its HTTP server", system, server.start());
@@ -210,9 +210,9 @@ public final class RunningNode {
     private static void stop(final ActorSystem<Void> system) {
         // A keeper first waits for the locks of its clients, and then until other nodes have its states.
         final long handOverS =
-                Totemic.get(system).services().registry().keeping().keepers().isEmpty()
-                        ? 0
-                        : 2 * NodeUsers.waitedFor(system).toSeconds();
+                Totemic.get(system).services().registry().keeping().isKeeper()
+                        ? 2 * NodeUsers.waitedFor(system).toSeconds()
+                        : 0;
         try {
             completed(
                     CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason()),
