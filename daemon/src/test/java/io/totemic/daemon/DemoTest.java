@@ -6,9 +6,14 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.JavaProcess;
+import io.totemic.daemon.state.DataCommand;
+import io.totemic.waits.Waits;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -25,6 +30,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** The first command of the README, as a process. */
 @Tag("full")
@@ -72,6 +78,70 @@ final class DemoTest {
             demo.descendants().forEach(ProcessHandle::destroyForcibly);
             demo.destroyForcibly();
         }
+    }
+
+    record Order(String item, int count) {}
+
+    @Test
+    void shouldStartKeepersThatServeClientsAndOperators() throws Exception {
+        final Path output = directory.resolve("output");
+        final int port = freeTcpPorts();
+        final Process demo = new ProcessBuilder(JavaProcess.command(List.of(
+                        "demo",
+                        "--keepers",
+                        "--port",
+                        String.valueOf(LoneNode.freeUdpPort()),
+                        "--http-port",
+                        String.valueOf(port))))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            final String story = awaitLastLine(demo, output);
+            assertThat(story).contains("all checks passed", LAST_LINE);
+            final String node = find("--node \\S+ --token-file \\S+", story);
+            try (TotemicClient client = TotemicClient.builder("http://127.0.0.1:" + port)
+                    .tokenFile(Path.of(find("/\\S+/client-token", story)))
+                    .connect()) {
+                client.map("orders", Long.class, Order.class).asMap().put(17L, new Order("tea", 2));
+            }
+            ProcessHandle.of(Long.parseLong(find("(?<=node 3  process )\\d+", story)))
+                    .orElseThrow()
+                    .destroyForcibly();
+            Waits.awaitUntil(() -> data("list " + node).contains("only keepers have it open"));
+
+            assertThat(data("entries greetings " + node)).containsPattern("\nhello .* world");
+            assertThat(data("entries orders " + node)).containsPattern("\n17 .*\"item\":\"tea\"");
+            Waits.awaitUntil(() ->
+                    data("backup " + directory.resolve("backup") + " " + node).contains(" bytes"));
+            assertThat(data("verify " + directory.resolve("backup")))
+                    .contains("totemic.map/greetings", "totemic.map/orders");
+
+            demo.destroy();
+            assertThat(demo.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(demo.exitValue()).isEqualTo(ExitStatus.OK);
+        } finally {
+            demo.descendants().forEach(ProcessHandle::destroyForcibly);
+            demo.destroyForcibly();
+        }
+    }
+
+    private static String find(final String pattern, final String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
+    }
+
+    private static String data(final String arguments) {
+        final StringWriter text = new StringWriter();
+        new CommandLine(new DataCommand())
+                .setOut(new PrintWriter(text))
+                .setErr(new PrintWriter(text))
+                .execute(arguments.split(" "));
+        return text.toString();
     }
 
     private static String awaitLastLine(final Process demo, final Path output)

@@ -6,6 +6,7 @@ package io.totemic.daemon.demo;
 
 import io.totemic.daemon.keys.KeyFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.agrona.IoUtil;
@@ -48,6 +50,13 @@ final class DemoCluster implements AutoCloseable {
         final Path keyFile = directory.resolve("authkey");
         KeyFile.create(keyFile, secret);
         Files.writeString(directory.resolve("corosync.conf"), plan.corosyncConf(keyFile));
+    }
+
+    /** Creates a file with a random token, in the working directory of the nodes. */
+    Path createToken(final String name) throws IOException {
+        final Path file = directory.resolve(name);
+        KeyFile.create(file, UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
+        return file;
     }
 
     /** Starts a node, for the first time or again. */
@@ -119,6 +128,20 @@ final class DemoCluster implements AutoCloseable {
     /** Waits forever. Throws {@link DemoFailure} if a child ends, or when the demonstration is stopped. */
     synchronized void watch() throws InterruptedException {
         while (true) {
+            requireAlive();
+            wait(POLL_MS);
+        }
+    }
+
+    /** Like {@link #watch}, but the user may kill nodes as long as one remains. */
+    synchronized void watchSurvivors() throws InterruptedException {
+        while (true) {
+            for (final DemoChild child : children()) {
+                if (!child.isAlive() && children.size() > 1) {
+                    children.remove(child.node());
+                    narrator.say("%s has ended", child.name());
+                }
+            }
             requireAlive();
             wait(POLL_MS);
         }

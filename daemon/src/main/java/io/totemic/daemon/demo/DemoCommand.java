@@ -8,6 +8,7 @@ import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.ShutdownSignal;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine;
@@ -41,6 +42,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--once", description = "End after the checks instead of staying up.")
     private boolean isOnce;
 
+    @Option(names = "--keepers", description = "Start keepers that admit clients instead, and print how to connect.")
+    private boolean hasKeepers;
+
     @Option(
             names = "--port",
             defaultValue = "5405",
@@ -55,9 +59,13 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (hasKeepers && specification.commandLine().getParseResult().hasMatchedOption("--messages")) {
+            throw new CommandLine.ParameterException(
+                    specification.commandLine(), "--messages has no effect with --keepers");
+        }
         final DemoPlan plan;
         try {
-            plan = new DemoPlan(nodes, port, httpPort, messages);
+            plan = new DemoPlan(nodes, port, httpPort, messages, hasKeepers);
         } catch (final IllegalArgumentException outside) {
             throw new CommandLine.ParameterException(specification.commandLine(), outside.getMessage());
         }
@@ -91,10 +99,18 @@ public final class DemoCommand implements Callable<Integer> {
                     "Totemic demo: %d nodes on %s to %s, UDP port %d, encrypted with a key of their own, token "
                             + "timeout 1000 ms",
                     plan.nodeCount(), DemoPlan.address(1), DemoPlan.address(plan.nodeCount()), plan.port()));
-            new DemoStory(plan, cluster, narrator).tell();
+            final Optional<KeepersStory> keepers =
+                    hasKeepers ? Optional.of(new KeepersStory(plan, cluster, narrator)) : Optional.empty();
+            if (keepers.isPresent()) {
+                keepers.get().tell();
+            } else {
+                new DemoStory(plan, cluster, narrator).tell();
+            }
             narrator.say("all checks passed");
             received.countDown();
-            if (!isOnce) {
+            if (!isOnce && keepers.isPresent()) {
+                keepers.get().stayUp();
+            } else if (!isOnce) {
                 stayUp(plan, cluster, narrator);
             }
             if (!cluster.end()) {

@@ -14,6 +14,7 @@ import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.ShutdownSignal;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.management.ManagementSettings;
+import io.totemic.management.access.AccessSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
@@ -82,7 +83,8 @@ public final class DemoNodeCommand implements Callable<Integer> {
             running.set(RunningNode.start(
                     config,
                     self,
-                    ManagementSettings.parse(http),
+                    ManagementSettings.parse(http)
+                            .withAccess(config.system().isKeeper() ? KeepersStory.access() : AccessSettings.READ_ONLY),
                     Instrumentation.NONE.withProbe(trace.get().probe())));
             tell(DemoLine.of(DemoLine.UP, running.get().httpUrl()));
             serve(running.get());

@@ -23,18 +23,20 @@ import java.util.stream.IntStream;
  * @param port UDP port of all nodes
  * @param httpPort TCP port of node 1
  * @param messages number of messages that each writer sends in one round
+ * @param hasKeepers whether the nodes are keepers that admit clients
  */
-record DemoPlan(int nodeCount, int port, int httpPort, int messages) {
+record DemoPlan(int nodeCount, int port, int httpPort, int messages, boolean hasKeepers) {
 
     static final int MIN_NODES = 2;
     static final int MAX_NODES = 9;
+    private static final int MIN_KEEPERS = 3;
 
     private static final int MAX_PORT = 65_535;
     private static final int MAX_MESSAGES = 100_000;
     private static final int MAX_WRITERS = 3;
 
     DemoPlan {
-        require("--nodes", nodeCount, MIN_NODES, MAX_NODES);
+        require("--nodes", nodeCount, hasKeepers ? MIN_KEEPERS : MIN_NODES, MAX_NODES);
         require("--port", port, 1, MAX_PORT);
         require("--http-port", httpPort, 1, MAX_PORT - nodeCount + 1);
         require("--messages", messages, 1, MAX_MESSAGES);
@@ -78,6 +80,9 @@ record DemoPlan(int nodeCount, int port, int httpPort, int messages) {
         text.append("    interface {\n        linknumber: 0\n        mcastport: ")
                 .append(port)
                 .append("\n    }\n}\n\n");
+        if (hasKeepers) {
+            text.append("totemic {\n    keep: yes\n    silence: 900\n}\n\n");
+        }
         text.append("quorum {\n    provider: corosync_votequorum\n");
         if (nodeCount == 2) {
             text.append("    two_node: 1\n");
