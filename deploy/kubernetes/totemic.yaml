@@ -1,4 +1,4 @@
-# Three nodes. docs/operate/kubernetes.md says how to build the image and create the key.
+# Three keepers. docs/operate/kubernetes.md says how to build the image and create the secrets.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -12,6 +12,7 @@ data:
         keyfile: /tmp/authkey
     }
     totemic {
+        keep: yes
         silence: 900
     }
     nodelist {
@@ -55,6 +56,7 @@ spec:
   ports:
     - {name: totem, port: 5405, protocol: UDP}
     - {name: management, port: 7626}
+    - {name: clients, port: 7627}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -74,7 +76,7 @@ spec:
   serviceName: totemic
   replicas: 3
   podManagementPolicy: Parallel
-  # A node is ready on a ring of its own too. The others need this time to learn its new address from DNS.
+  # A keeper without maps is ready on a ring of its own too. The others need this time to find it in DNS.
   minReadySeconds: 90
   selector:
     matchLabels:
@@ -89,8 +91,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # More than totemic.replicas.hand-over.
-      terminationGracePeriodSeconds: 40
+      # Twice totemic.replicas.hand-over, for the locks of clients and then for the states, and a margin.
+      terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -114,10 +116,13 @@ spec:
             - -ec
             - |
               install -m 0400 /run/totemic/authkey /tmp/authkey
-              exec /opt/totemic/totemic node --config /etc/corosync/corosync.conf --http 0.0.0.0:7626
+              exec /opt/totemic/totemic node --config /etc/corosync/corosync.conf --http 0.0.0.0:7626 \
+                --https 0.0.0.0:7627 --https-certificate /run/totemic/tls.crt --https-key /run/totemic/tls.key \
+                --http-token-file /run/totemic/operator-token --client-token-file /run/totemic-client/client-token
           ports:
             - {name: totem, containerPort: 5405, protocol: UDP}
             - {name: management, containerPort: 7626}
+            - {name: clients, containerPort: 7627}
           startupProbe:
             httpGet: {path: /alive, port: management}
             periodSeconds: 2
@@ -144,6 +149,7 @@ spec:
           volumeMounts:
             - {name: configuration, mountPath: /etc/corosync, readOnly: true}
             - {name: key, mountPath: /run/totemic, readOnly: true}
+            - {name: client, mountPath: /run/totemic-client, readOnly: true}
             - {name: state, mountPath: /var/lib/totemic}
             - {name: shared-memory, mountPath: /dev/shm}
             - {name: temporary, mountPath: /tmp}
@@ -152,6 +158,8 @@ spec:
           configMap: {name: totemic}
         - name: key
           secret: {secretName: totemic, defaultMode: 0440}
+        - name: client
+          secret: {secretName: totemic-client, defaultMode: 0440}
         - name: shared-memory
           emptyDir: {medium: Memory, sizeLimit: 64Mi}
         - name: temporary
