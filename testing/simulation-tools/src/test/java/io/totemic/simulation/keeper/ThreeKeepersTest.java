@@ -8,10 +8,16 @@ import static io.totemic.simulation.keeper.KeptCluster.A_WHILE;
 import static io.totemic.simulation.keeper.KeptCluster.MAP;
 import static io.totemic.simulation.keeper.KeptCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.client.TotemicClient;
 import io.totemic.keeper.Keeper;
+import io.totemic.lock.Election;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -89,5 +95,56 @@ final class ThreeKeepersTest {
         assertThat(keeper.keep(MAP + 0)).isEmpty();
         cluster.leave(1).runFor(SOON);
         assertThat(keeper.keep(MAP + 0)).get().asString().contains("has left");
+    }
+
+    @SimulatedTest(seeds = 4)
+    void shouldNotBringBackForEachOtherWhatAClientHasDestroyed(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster.keepOn(1, 2, 3));
+        final var map = cluster.client(1).totemic().map("it", String.class, String.class);
+        cluster.await(map.put("a", "b"), A_WHILE);
+        cluster.act(new Action.SlowDisk(NodeId.of(3), 300_000_000));
+
+        cluster.await(map.destroy(), A_WHILE);
+        cluster.runFor(A_WHILE);
+
+        assertThat(List.of(1, 2, 3))
+                .allMatch(node ->
+                        kept.replicas(node).isEmpty() && kept.files(node).isEmpty());
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldKeepAnElectionWithALeaderAndLetTokensGrowBeyondItsClosing(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster.keepOn(1, 2, 3));
+        final Election first = cluster.client(1).totemic().election("it");
+        cluster.runUntil(first::isLeader, A_WHILE);
+        final Place token = first.token().orElseThrow();
+        cluster.runFor(Duration.ofSeconds(310));
+        assertThat(first.token()).contains(token);
+
+        first.close();
+        cluster.runFor(Duration.ofSeconds(310));
+        assertThat(kept.replicas(2)).isEmpty();
+        final Election second = cluster.client(2).totemic().election("it");
+        cluster.runUntil(second::isLeader, A_WHILE);
+
+        assertThat(second.token().orElseThrow()).isGreaterThan(token);
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldServeAClientWhileOneIsDownIfAnOperatorVouchesForItsNewMap(final SimulatedCluster cluster) {
+        cluster.keepOn(1, 2, 3).start().awaitOneRing().kill(3);
+        final TotemicClient client = cluster.client(1, 2).totemic();
+        final var map = client.map("it", String.class, String.class);
+        cluster.runUntil(client.election("it")::isLeader, A_WHILE);
+        assertThatThrownBy(() -> cluster.await(map.put("a", "b"), Duration.ofMinutes(1)))
+                .hasStackTraceContaining("NOT_READY")
+                .hasStackTraceContaining("node 3 has not joined");
+
+        assertThat(cluster.await(cluster.totemic(1).replicas().forceRecovery(MAP), SOON))
+                .isTrue();
+        cluster.await(map.put("a", "b"), SOON);
+
+        cluster.start(3).runFor(A_WHILE).kill(1);
+        assertThat(cluster.await(map.get("a"), A_WHILE)).isPresent();
     }
 }
