@@ -32,7 +32,7 @@ import java.util.Map;
  * <p>Maps and elections are opened at the first call for their name, and later calls return the same object. Safe from
  * any thread.
  */
-public final class EmbeddedNode implements Coordinator {
+public final class EmbeddedNode implements Coordinator, AutoCloseable {
     private record OpenMap(List<Class<?>> types, ReplicatedMap<?, ?> map) {}
 
     private final Totemic totemic;

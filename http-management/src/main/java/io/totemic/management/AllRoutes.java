@@ -78,7 +78,8 @@ final class AllRoutes extends AllDirectives implements AutoCloseable {
                 .handleAll(MethodRejection.class, this::wrongMethod)
                 .handleNotFound(extractUnmatchedPath(path -> RequestBodies.refuse(JsonAnswers.error(
                         StatusCodes.NOT_FOUND,
-                        path + " does not exist; available are " + String.join(", ", own.paths())))))
+                        path + " does not exist; available are " + String.join(", ", own.paths()) + ", "
+                                + String.join(", ", ClientRoutes.paths())))))
                 .build()
                 .withFallback(RejectionHandler.defaultHandler().mapRejectionResponse(AllRoutes::asProblem));
     }

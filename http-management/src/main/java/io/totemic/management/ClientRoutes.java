@@ -82,7 +82,7 @@ final class ClientRoutes implements AutoCloseable {
     }
 
     CompletionStage<HttpResponse> answer(final HttpRequest request) throws Exception {
-        final String name = request.getUri().path().substring(PREFIX.length());
+        final String name = NodeRoutes.withoutSlash(request.getUri().path().substring(PREFIX.length()));
         final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
         final Optional<HttpResponse> refusal = denialOf(request).or(() -> refusalOf(request, name, account));
         if (refusal.isPresent()) {

@@ -7,7 +7,7 @@ package io.totemic.client;
 import io.totemic.calls.DaemonThreads;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.wire.RealTimeTransport;
 import io.totemic.client.wire.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -21,13 +21,9 @@ import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Flow;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -36,12 +32,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** The real network of a client: the HTTP client of the JDK. All threads end by themselves when they are idle. */
-final class HttpTransport implements Transport {
+/** The real network of a client: the HTTP client of the JDK.  */
+final class HttpTransport extends RealTimeTransport {
     private static final int TOO_MANY_REQUESTS = 429;
-    private static final long IDLE_S = 5;
-    private static final int CALLBACK_THREADS = 32;
-    private static final int CALLBACK_THREADS_MAX = 256;
 
     /** A body that is sent at most once, whatever the JDK is told to repeat. */
     private record Body(HttpRequest.BodyPublisher bytes, AtomicBoolean isTaken) implements HttpRequest.BodyPublisher {
@@ -59,8 +52,6 @@ final class HttpTransport implements Transport {
     private final List<String> servers;
     private final List<URI> batches;
     private final Supplier<String> token;
-    private final ScheduledThreadPoolExecutor timers =
-            new ScheduledThreadPoolExecutor(1, new DaemonThreads("totemic-client-timer"));
 
     /** One thread for each batch under way. With two cores, {@code sendAsync} would start one for each response. */
     private final ExecutorService senders = new ThreadPoolExecutor(
@@ -71,8 +62,6 @@ final class HttpTransport implements Transport {
             new SynchronousQueue<>(),
             new DaemonThreads("totemic-client-sender"));
 
-    private final Executor callbacks;
-
     /** Null once this is closed: Java 17 closes the connections of a client only when it collects that. */
     private volatile HttpClient http;
 
@@ -82,37 +71,13 @@ final class HttpTransport implements Transport {
         batches = urls.stream()
                 .map(url -> URI.create(url + "/client/batch?raw=true"))
                 .toList();
-        timers.setRemoveOnCancelPolicy(true);
-        timers.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
-        timers.allowCoreThreadTimeOut(true);
-        callbacks = callbackPool(Thread.currentThread().getContextClassLoader());
+
         final HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run);
         tls.ifPresent(builder::sslContext);
         http = builder.build();
         // Jackson takes long to start, which must not count against the first server.
         WireJson.encodeCalls(List.of(new Call.OpenSession()));
-    }
-
-    /** This kind of pool adds a thread when a callback waits for another future. */
-    private static Executor callbackPool(final ClassLoader loader) {
-        final ForkJoinPool.ForkJoinWorkerThreadFactory threads = pool -> {
-            final ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
-            thread.setName("totemic-client-callback");
-            thread.setContextClassLoader(loader);
-            return thread;
-        };
-        return new ForkJoinPool(
-                CALLBACK_THREADS,
-                threads,
-                null,
-                true,
-                0,
-                CALLBACK_THREADS_MAX,
-                1,
-                pool -> true,
-                IDLE_S,
-                TimeUnit.SECONDS);
     }
 
     @Override
@@ -189,22 +154,6 @@ final class HttpTransport implements Transport {
                         ? Failure.BUSY
                         : Failure.DENIED,
                 explanation);
-    }
-
-    @Override
-    public long nowNs() {
-        return System.nanoTime();
-    }
-
-    @Override
-    public Runnable schedule(final long delayNs, final Runnable task) {
-        final Future<?> timer = timers.schedule(task, delayNs, TimeUnit.NANOSECONDS);
-        return () -> timer.cancel(false);
-    }
-
-    @Override
-    public Executor callbacks() {
-        return callbacks;
     }
 
     @Override

@@ -238,7 +238,7 @@ public final class FencedLock implements Lock {
         return hold;
     }
 
-    private Hold entered() {
+    Hold entered() {
         final Hold innermost = locks.holdsOfThread().get(key);
         return innermost == null ? null : innermost.of(mode);
     }

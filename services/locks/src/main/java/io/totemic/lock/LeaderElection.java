@@ -30,7 +30,7 @@ import org.apache.pekko.Done;
  *
  * <p>Safe from any thread.
  */
-public final class LeaderElection implements Election {
+public final class LeaderElection implements Election, AutoCloseable {
 
     /**
      * Notified when this node begins and ceases to lead. The two methods are called in turns, one at a time,

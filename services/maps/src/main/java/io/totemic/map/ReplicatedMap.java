@@ -66,7 +66,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * @param <K> type of the keys
  * @param <V> type of the values
  */
-public final class ReplicatedMap<K, V> implements SharedMap<K, V> {
+public final class ReplicatedMap<K, V> implements SharedMap<K, V>, AutoCloseable {
 
     /** Prefix of the group names of maps. */
     static final String GROUP_PREFIX = "totemic.map/";

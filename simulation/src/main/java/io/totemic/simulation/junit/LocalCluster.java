@@ -9,7 +9,9 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
+import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
+import io.totemic.gateway.Gateway;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.io.IOException;
@@ -17,9 +19,11 @@ import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +52,8 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     private final int size;
     private final Config config;
     private final Map<Integer, EmbeddedNode> running = new ConcurrentHashMap<>();
+    private final Map<EmbeddedNode, Gateway> gateways = new ConcurrentHashMap<>();
+    private final List<TotemicClient> clients = new ArrayList<>();
     private volatile BiPredicate<NodeId, NodeId> areConnected = (one, other) -> true;
     private Path directory;
     private int port;
@@ -83,6 +89,8 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     @Override
     public synchronized void afterEach(final ExtensionContext context) {
         heal();
+        clients.forEach(TotemicClient::closeAsync);
+        clients.clear();
         // Together, so that the last ones wait only once for a hand-over.
         running.values().forEach(node -> node.totemic().system().terminate());
         List.copyOf(running.keySet()).forEach(this::stop);
@@ -99,6 +107,21 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
             throw new IllegalStateException("node " + id + " is not running; these are: " + running.keySet());
         }
         return node;
+    }
+
+    /**
+     * A client that tries these nodes in this order, or all nodes if none is given. It can use locks, elections, and the
+     * maps that the test has opened on all nodes. It is closed after the test.
+     */
+    public synchronized TotemicClient client(final int... ids) {
+        final List<Integer> servers = (ids.length == 0 ? IntStream.rangeClosed(1, size) : Arrays.stream(ids))
+                .mapToObj(id -> checked(id).value())
+                .toList();
+        final TotemicClient client = TotemicClient.over(new LocalTransport(servers, id -> Optional.ofNullable(
+                        running.get(id))
+                .map(node -> gateways.computeIfAbsent(node, absent -> new Gateway(node.totemic(), Optional.empty())))));
+        clients.add(client);
+        return client;
     }
 
     /** The running nodes, by their ids. */
@@ -159,7 +182,7 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     /** Lets this node leave. To the others it looks like a failed host if it was isolated before. */
     public synchronized LocalCluster stop(final int id) {
         node(id).close();
-        running.remove(id);
+        gateways.remove(running.remove(id));
         return this;
     }
 

@@ -467,6 +467,16 @@ public final class SimulatedCluster {
                         : Arrays.stream(servers).mapToObj(NodeId::of).toList());
     }
 
+    /** Runs an action again and again, outside of all nodes. */
+    @InternalApi
+    public SimulatedCluster every(final Duration interval, final Runnable action) {
+        clients.at(run.nowNs() + interval.toNanos(), () -> {
+            action.run();
+            every(interval, action);
+        });
+        return this;
+    }
+
     /** Creates a probe that receives messages of this type from actors. */
     public <T> Probe<T> probe(final Class<T> type) {
         final Probe<T> probe = new Probe<>(this);

@@ -44,6 +44,7 @@ final class PublicApi {
     private static final Set<String> PACKAGES = Set.of(
             "io.totemic",
             "io.totemic.annotation",
+            "io.totemic.client",
             "io.totemic.config",
             "io.totemic.coordination",
             "io.totemic.embedded",
@@ -60,6 +61,9 @@ final class PublicApi {
             "io.totemic.stream",
             "io.totemic.supervision",
             "io.totemic.trace");
+
+    /** Classes have promised the methods of these interfaces themselves, some with narrower types. */
+    private static final Set<String> SHARED_WITH_CLIENTS = Set.of("Coordinator", "Election", "SharedMap");
 
     private final TreeMap<String, Class<?>> types = new TreeMap<>();
     private final TreeSet<String> leaks = new TreeSet<>();
@@ -135,6 +139,7 @@ final class PublicApi {
         return member instanceof Method method
                 && (Stream.concat(Stream.of(Object.class), Arrays.stream(owner.getInterfaces()))
                                 .filter(PublicApi::isPublic)
+                                .filter(supertype -> !SHARED_WITH_CLIENTS.contains(supertype.getSimpleName()))
                                 .flatMap(supertype -> Arrays.stream(supertype.getMethods()))
                                 .anyMatch(inherited -> inherited.getName().equals(method.getName())
                                         && Arrays.equals(inherited.getParameterTypes(), method.getParameterTypes()))

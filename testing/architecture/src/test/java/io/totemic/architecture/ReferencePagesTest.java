@@ -115,7 +115,9 @@ final class ReferencePagesTest {
                                 path.getKey(),
                                 route.get("summary").asText(),
                                 String.join(", ", route.path("parameters").findValuesAsText("name")),
-                                route.has("security") ? "yes" : "no"));
+                                route.has("security")
+                                        ? (path.getKey().startsWith("/client/") ? "client token" : "yes")
+                                        : "no"));
             }
         }
         assertCommitted("routes.md", page);

@@ -30,6 +30,7 @@ final class ServiceProtocolsTest {
         lock       | LockTable$Command              | LockTableActor
         lock       | DistributedLock$Command        | LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
+        gateway    | GatewaySignal                  | GatewayActor
         keeper     | KeeperActor$Command            | KeeperActor
             members    | Members$Command                | MembersActor
         discovery  | DiscoveryActor$Command         | DiscoveryActor

@@ -57,6 +57,7 @@ public final class FuzzTargets {
         targets.put("client-request", ClientRequestTarget::new);
         targets.put("replica", ReplicaTarget::new);
         targets.put("budget", AnnouncementTarget::new);
+        targets.put("client-calls", ClientCallsTarget::new);
         targets.put("map-command", MapTargets::commands);
         targets.put("map-result", MapTargets::results);
         targets.put("map-state", MapTargets::states);

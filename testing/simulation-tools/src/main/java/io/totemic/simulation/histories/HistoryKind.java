@@ -86,7 +86,10 @@ public enum HistoryKind {
     KEPT_PEOPLE((simulation, settings) -> {
         final OtherClusters others = new OtherClusters(simulation, settings, Operator.NAME);
         return cluster -> new PeopleHistory(cluster, others).withKeeper();
-    });
+    }),
+
+    /** Clients of keepers that pause, drift, are cut off and lose their nodes, with locks, an election and a map. */
+    CLIENTS(ClientHistory::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

@@ -104,6 +104,9 @@ final class RoutesTest {
         if (call.contains("entries") || call.contains("recovery")) {
             return 400;
         }
+        if (call.contains("/client/")) {
+            return 403;
+        }
         if (call.contains("backup")) {
             return 404;
         }

@@ -1,0 +1,223 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.testing.ConcurrentMapTestSuiteBuilder;
+import com.google.common.collect.testing.TestStringMapGenerator;
+import com.google.common.collect.testing.features.CollectionFeature;
+import com.google.common.collect.testing.features.CollectionSize;
+import com.google.common.collect.testing.features.MapFeature;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import io.totemic.client.TotemicClient;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentMap;
+import java.util.stream.IntStream;
+import junit.framework.TestResult;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real client, and plain requests, against one real node. */
+@Tag("full")
+@Timeout(300)
+final class ClientOverHttpsTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static ClientSite site;
+    private static TotemicClient client;
+    private static HttpClient http;
+
+    record Order(String item, Set<Integer> sizes, Instant at) {}
+
+    @BeforeAll
+    static void start(@TempDir final Path directory) throws Exception {
+        site = new ClientSite(directory);
+        client = site.client().connect();
+        http = site.authority.client(null);
+    }
+
+    @AfterAll
+    static void stop() {
+        client.close();
+        site.close();
+    }
+
+    private static <K, V> ConcurrentMap<K, V> open(final String name, final Class<K> keys, final Class<V> values) {
+        site.node.map(name, keys, values);
+        return client.map(name, keys, values).asMap();
+    }
+
+    @Test
+    void shouldPassTheSuiteOfGuava() {
+        final Map<String, String> map = open("guava", String.class, String.class);
+        final TestResult result = new TestResult();
+        ConcurrentMapTestSuiteBuilder.using(new TestStringMapGenerator() {
+                    @Override
+                    protected Map<String, String> create(final Map.Entry<String, String>[] entries) {
+                        map.clear();
+                        Arrays.stream(entries).forEach(entry -> map.put(entry.getKey(), entry.getValue()));
+                        return map;
+                    }
+                })
+                .named("view")
+                .withFeatures(
+                        MapFeature.GENERAL_PURPOSE, CollectionFeature.SUPPORTS_ITERATOR_REMOVE, CollectionSize.ANY)
+                .createTestSuite()
+                .run(result);
+
+        assertThat(Collections.list(result.errors())).isEmpty();
+        assertThat(Collections.list(result.failures())).isEmpty();
+        assertThat(result.runCount()).isGreaterThan(900);
+    }
+
+    @Test
+    void shouldShareRecordsWithNodesAndWithJson() throws Exception {
+        final Order order = new Order("shoe", new LinkedHashSet<>(List.of(44, 38)), Instant.EPOCH);
+        open("byOrder", Order.class, Order.class).put(order, order);
+        final Map<String, Order> orders = open("orders", String.class, Order.class);
+        post(
+                "write",
+                "{'map':'orders','changes':[{'key':'a','value':"
+                        + "{'json':{'item':'shoe','sizes':[38,44],'at':'1970-01-01T00:00:00Z'}}}]}");
+
+        assertThat(site.node
+                        .map("byOrder", Order.class, Order.class)
+                        .asMap()
+                        .get(new Order("shoe", new TreeSet<>(order.sizes), order.at)))
+                .isEqualTo(order);
+        assertThat(orders.get("a")).isEqualTo(order);
+        assertThat(post("get", "{'map':'orders','key':'a'}").body()).contains("{\"json\":{\"item\":\"shoe\"");
+    }
+
+    @Test
+    void shouldCarryLargeValuesAndRefuseLargerOnes() {
+        final Map<Integer, byte[]> map = open("large", Integer.class, byte[].class);
+        IntStream.range(0, 4).forEach(key -> map.put(key, new byte[2_000_000]));
+
+        assertThat(map.values().stream().map(value -> value.length)).hasSize(4).containsOnly(2_000_000);
+        for (final int length : List.of(2_200_000, 4_000_000)) {
+            assertThatThrownBy(() -> map.put(9, new byte[length])).hasMessageStartingWith("REFUSED");
+        }
+    }
+
+    @Test
+    void shouldLoseNoIncrementOfManyThreads() {
+        final List<Map<String, Long>> maps = List.of(
+                open("counts", String.class, Long.class),
+                site.node.map("counts", String.class, Long.class).asMap());
+
+        IntStream.range(0, 8)
+                .mapToObj(thread -> CompletableFuture.runAsync(
+                        () -> IntStream.range(0, 25)
+                                .forEach(each -> maps.get(thread % 2).merge("a", 1L, Long::sum)),
+                        task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+
+        assertThat(maps.get(0).get("a")).isEqualTo(200);
+    }
+
+    @Test
+    void shouldSayWhyItIsDenied() {
+        assertThatThrownBy(site.client().token("a-token-for-operators")::connect)
+                .hasMessageContainingAll(site.url, "401", "--client-token-file");
+        assertThatThrownBy(TotemicClient.builder(site.url).token(ClientSite.TOKEN)::connect)
+                .hasMessageContaining("CA file");
+        assertThatThrownBy(site.settings
+                        .withClientTokenFile(site.directory.resolve("operators"))
+                        .access()::check)
+                .hasMessageContaining("a token of their own");
+        site.client().token("another-token-for-clients").connect().close();
+    }
+
+    @Test
+    void shouldOpenNoRouteOfOperators() throws Exception {
+        for (final String route : List.of("GET backup", "GET entries?map=a", "POST recovery?group=a", "PUT cmap/a.b")) {
+            final String[] words = route.split(" ");
+            assertThat(send(words[0], "/cluster/" + words[1], "").statusCode())
+                    .as(route)
+                    .isEqualTo(401);
+        }
+    }
+
+    @Test
+    void shouldRefuseAMistypedCondition() throws Exception {
+        final HttpResponse<String> response =
+                post("write", "{'map':'a','changes':[{'key':1,'value':1,'ifExist':true}]}");
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("/changes/0/ifExist", "ifExists");
+    }
+
+    @Test
+    void shouldAnswerEachExampleAsDescribed() throws Exception {
+        site.node.map("visits", String.class, Long.class);
+        final JsonNode document = JSON.readTree(send("GET", "/openapi.json", "").body());
+        final List<String> called = new ArrayList<>();
+        String session = "";
+        for (final var path : document.get("paths").properties()) {
+            if (path.getKey().startsWith(ClientRoutes.PREFIX)) {
+                final JsonNode request = path.getValue().at("/post/requestBody/content/application~1json");
+                final String body = request.get("example").toString().replace("SESSION", session);
+                final String answer = send("POST", path.getKey(), body).body();
+
+                assertMatches(document, request, body);
+                assertMatches(document, path.getValue().at("/post/responses/200/content/application~1json"), answer);
+                session = JSON.readTree(answer).path("session").asText(session);
+                called.add(path.getKey());
+            }
+        }
+        assertThat(called).containsExactlyInAnyOrderElementsOf(ClientRoutes.paths());
+    }
+
+    private static void assertMatches(final JsonNode document, final JsonNode content, final String json) {
+        final ObjectNode schema = content.get("schema").deepCopy();
+        schema.set("components", document.get("components"));
+        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                        .getSchema(schema)
+                        .validate(json, InputFormat.JSON))
+                .as(json)
+                .isEmpty();
+    }
+
+    private static HttpResponse<String> post(final String call, final String body) throws Exception {
+        return send("POST", ClientRoutes.PREFIX + call, body.replace('\'', '"'));
+    }
+
+    private static HttpResponse<String> send(final String method, final String path, final String body)
+            throws Exception {
+        return http.send(
+                HttpRequest.newBuilder(URI.create(site.url + path))
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .header("Authorization", "Bearer " + ClientSite.TOKEN)
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+}

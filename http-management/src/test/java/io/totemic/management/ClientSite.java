@@ -1,0 +1,66 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import com.typesafe.config.ConfigFactory;
+import io.totemic.client.ClientBuilder;
+import io.totemic.client.TotemicClient;
+import io.totemic.embedded.EmbeddedNode;
+import io.totemic.management.access.AccessSettings;
+import io.totemic.management.access.HttpsSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+
+/** One real node that admits clients over HTTPS. */
+public final class ClientSite implements AutoCloseable {
+    static final String TOKEN = "a-token-for-clients";
+
+    public final EmbeddedNode node =
+            EmbeddedNode.startAlone(ConfigFactory.parseString("totemic.clients.expected = on"));
+    final Identity authority = Identity.authority("authority");
+    final Path directory;
+    final ManagementSettings settings;
+    final String url;
+
+    public ClientSite(final Path directory) throws Exception {
+        this.directory = directory;
+        authority.writeCertificate(directory.resolve("ca"));
+        final Identity own = authority.issue("node", "EC");
+        final HttpsSettings https = new HttpsSettings(
+                "127.0.0.1",
+                0,
+                own.writeCertificate(directory.resolve("certificate")),
+                own.writeKey(directory.resolve("key")),
+                Optional.empty());
+        settings = ManagementSettings.at("127.0.0.1", 0)
+                .withAccess(new AccessSettings(Optional.of(https), Optional.empty(), false))
+                .withClientTokenFile(secret("clients", "\uFEFF" + TOKEN + "\r\n\r\nanother-token-for-clients\r\n"))
+                .withTokenFile(secret("operators", "a-token-for-operators"));
+        url = "https://127.0.0.1:"
+                + ManagementServer.serve(node.totemic(), settings)
+                        .httpsAddress()
+                        .orElseThrow()
+                        .getPort();
+    }
+
+    private Path secret(final String name, final String text) throws IOException {
+        return Files.setPosixFilePermissions(
+                Files.writeString(directory.resolve(name), text), PosixFilePermissions.fromString("rw-------"));
+    }
+
+    public ClientBuilder client() {
+        return TotemicClient.builder(url)
+                .tokenFile(directory.resolve("clients"))
+                .caFile(directory.resolve("ca"));
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

@@ -1,0 +1,167 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.RealTimeTransport;
+import io.totemic.client.wire.Transport;
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockLostException;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.map.Entry;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.RemoteMap;
+import io.totemic.map.SharedMap;
+import io.totemic.map.Snapshot;
+import io.totemic.replicated.Place;
+import java.io.File;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Uses each part of a client on its own class path, against a node that grants everything and has one entry. */
+@Timeout(60)
+final class WithoutPekkoTest {
+    private static final Place PLACE = new Place(1, 1);
+
+    sealed interface Key {}
+
+    record Room(Set<String> tags, Map<String, Double> sizes, Optional<ZonedDateTime> since) implements Key {}
+
+    private static final class OneEntry extends RealTimeTransport {
+        private List<Answer.Item> entries = List.of();
+
+        @Override
+        public List<String> servers() {
+            return List.of("played");
+        }
+
+        @Override
+        public Runnable send(final int server, final List<Call> calls, final Consumer<Transport.Response> onResponse) {
+            final long delayNs = calls.get(0) instanceof Call.Heartbeat ? TimeUnit.MILLISECONDS.toNanos(100) : 0;
+            return schedule(
+                    delayNs,
+                    () -> onResponse.accept(new Transport.Answered(
+                            calls.stream().map(this::answer).toList())));
+        }
+
+        private Answer answer(final Call call) {
+            if (call instanceof Call.OpenSession) {
+                return new Answer.SessionOpened("s", 1, 10_000);
+            }
+            if (call instanceof Call.Heartbeat) {
+                return new Answer.Status(true, false, List.of(), List.of());
+            }
+            if (call instanceof Call.Acquire acquire) {
+                return new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, PLACE, 60_000, null);
+            }
+            if (call instanceof Call.Write write) {
+                entries = write.changes().stream()
+                        .filter(edit -> edit.value() != null)
+                        .map(edit -> new Answer.Item(edit.key(), edit.value(), PLACE))
+                        .toList();
+                return new Answer.Written(PLACE, true, null);
+            }
+            return call instanceof Call.ToMap
+                    ? new Answer.Entries(PLACE, entries.size(), entries, null)
+                    : new Answer.Done();
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void shouldNeedNoPekkoAndAtMostFiveMegabytes() throws Exception {
+        for (final String absent : List.of("org.apache.pekko.Done", "scala.Option", "org.agrona.LangUtil")) {
+            assertThatThrownBy(() -> Class.forName(absent)).isInstanceOf(ClassNotFoundException.class);
+        }
+        final long bytes = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(File::new)
+                .filter(file ->
+                        file.isFile() && !file.getName().matches("(junit|assertj|byte-buddy|opentest|apiguardian).*"))
+                .mapToLong(File::length)
+                .sum();
+
+        // The rest is for the jar of the client itself.
+        assertThat(bytes).isBetween(2_000_000L, 4_800_000L);
+    }
+
+    @Test
+    void shouldUseAMapOfRecords() throws Exception {
+        final Room room =
+                new Room(Set.of("a", "b"), Map.of("c", 1.5), Optional.of(Instant.EPOCH.atZone(ZoneOffset.UTC)));
+        try (TotemicClient client = TotemicClient.over(new OneEntry())) {
+            final SharedMap<Key, Room> map = client.map("rooms", Key.class, Room.class);
+            final CompletableFuture<Optional<Entry<Room>>> watched = new CompletableFuture<>();
+
+            map.asMap().computeIfAbsent(room, absent -> room);
+            map.watch(room, watched::complete);
+
+            assertThat(watched.get()).contains(new Entry<>(room, PLACE));
+            assertThat(map.read().toCompletableFuture().get().keys()).containsExactly(room);
+            assertThat(map.asMap().values().removeIf(room::equals)).isTrue();
+            assertThatThrownBy(() -> client.map("any", String.class, Object.class)
+                            .asMap()
+                            .put("a", room))
+                    .isInstanceOf(NotDoneException.class);
+        }
+    }
+
+    @Test
+    void shouldLockAndLead() throws Exception {
+        try (TotemicClient client = TotemicClient.over(new OneEntry())) {
+            final CompletableFuture<Place> elected = new CompletableFuture<>();
+            client.election("chief", new LeaderElection.Listener() {
+                @Override
+                public void onElected(final Place token) {
+                    elected.complete(token);
+                }
+            });
+            client.acquire("b", Mode.SHARED, null)
+                    .toCompletableFuture()
+                    .get()
+                    .orElseThrow()
+                    .close();
+
+            assertThat(elected.get()).isEqualTo(PLACE);
+            assertThat(client.lock("a").tryLock()).isTrue();
+            client.closeAsync();
+            assertThatThrownBy(client.lock("a")::unlock).isInstanceOf(LockLostException.class);
+            assertThatThrownBy(client.lock("a")::tryLock).hasMessageContaining("closed");
+        }
+    }
+
+    @Test
+    void shouldLetFrameworksInspectItsObjects() {
+        for (final Class<?> type :
+                List.of(TotemicClient.class, RemoteMap.class, FencedLock.class, ClientElection.class, Snapshot.class)) {
+            assertThat(type.getDeclaredMethods()).isNotEmpty();
+            assertThat(type.getDeclaredFields()).isNotEmpty();
+        }
+    }
+
+    @Test
+    void shouldRefuseSettingsThatCannotWork() {
+        assertThatThrownBy(() -> TotemicClient.builder("keeper:7627")).hasMessageContaining("https://host:7627");
+        assertThatThrownBy(() -> TotemicClient.builder("http://keeper:7626")).hasMessageContaining("without TLS");
+        assertThatThrownBy(TotemicClient.builder("http://127.0.0.1:1")::start).hasMessageContaining("tokenFile");
+    }
+}

@@ -1,0 +1,56 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.fuzz;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.WireJson;
+import io.totemic.replicated.Place;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** A batch of calls from a client. What is accepted means the same after it has been written again. */
+final class ClientCallsTarget implements FuzzTarget {
+    @Override
+    public boolean decode(final byte[] input) throws IOException {
+        final List<Call> calls;
+        try {
+            calls = WireJson.decodeCalls(input);
+        } catch (final IOException refused) {
+            return false;
+        }
+        Expect.that(
+                WireJson.decodeCalls(WireJson.encodeCalls(calls)).equals(calls), "what is written again is the same");
+        for (final Call call : calls) {
+            if (call instanceof Call.Write write) {
+                write.changes()
+                        .forEach(edit -> WireJson.encodeAnswer(
+                                new Answer.Unmet(
+                                        0,
+                                        new Answer.Item(
+                                                edit.key(), edit.toChange().value(), Place.NONE)),
+                                false));
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public List<byte[]> seeds() {
+        return List.of("""
+                [{"call":"write","map":"m","session":"s","changes":[
+                  {"key":"a","value":{"json":{"b":[1,2.5]}},"ifVersion":"00000000000000010000000000000002"},
+                  {"key":{"int":1},"value":{"base64":"AaA="},"ttlSeconds":3,"ephemeral":true}]},
+                 {"call":"scan","map":"m","prefix":{"base64":"Ag==","exact":true},"after":7},
+                 {"call":"acquire","session":"s","id":1,"key":"k","timeoutMs":0}]
+                """.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public AllocationBound bound() {
+        return new AllocationBound(1024 * 1024, 1_000);
+    }
+}
