@@ -127,7 +127,7 @@ final class PeopleHistory implements History {
         final BooleanSupplier serves = () -> operator.isContent()
                 && ((tenants.keys() > keys && tenants.grants() > grants) || hasOnlyKeepers())
                 && operator.nodes().stream()
-                        .allMatch(node -> tenants.hasReadSince(node, healed)
+                        .allMatch(node -> (tenants.hasReadSince(node, healed) || hasNoMap())
                                 && tenants.complaintsOf(node).isEmpty());
         while (!serves.getAsBoolean()
                 && cluster.now().compareTo(healed.plus(LAST)) < 0
@@ -139,6 +139,11 @@ final class PeopleHistory implements History {
                 .map(node -> "\n  " + cluster.view(node) + " " + tenants.complaintsOf(node))
                 .collect(Collectors.joining("", "Rest: the cluster does not serve:", "")));
         keepers.and(cluster.up()).forEach(keeper -> tenants.checkKept(keeper, keys));
+    }
+
+    /** A cluster that has begun with the keeper alone may never get an application. */
+    private boolean hasNoMap() {
+        return hasOnlyKeepers() && tenants.keys() == 0;
     }
 
     /** The operator may remove all hosts that write. */
