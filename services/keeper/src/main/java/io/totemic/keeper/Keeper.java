@@ -35,9 +35,8 @@ public final class Keeper {
     }
 
     /**
-     * Opens a state on behalf of a client, whereupon the other keepers follow. Does not wait: the state is open a moment
-     * later, unless it was before. A map that nobody has yet is durable; so is one that was destroyed, which this call
-     * creates anew.
+     * Opens a state on behalf of a client, whereupon the other keepers follow. Does not wait: the state is open a
+     * moment later. A map that nobody has is created as a durable one, even if it has just been destroyed.
      *
      * @param group {@code totemic.map/NAME} or {@code totemic.locks/NAME}
      * @return why the keeper refuses; empty if it does not

@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A daemon that is no keeper. It says so by joining a group, so that a new state which waits for it can name the remedy.
+ * A daemon that is no keeper. It joins a group, so that a new state which waits for it can name the remedy.
  * It joins only when its ring has replicas, because the tools of other clusters should list no group of Totemic's.
  */
 @InternalApi
