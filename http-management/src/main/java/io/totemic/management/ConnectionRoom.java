@@ -26,6 +26,7 @@ final class ConnectionRoom implements AutoCloseable {
     private final Runnable cutOff;
     private boolean isAnswering;
     private long lastBytes;
+    private long headBytes;
 
     ConnectionRoom(
             final Occupancy port,
@@ -46,9 +47,7 @@ final class ConnectionRoom implements AutoCloseable {
             received.release(lastBytes);
         }
         lastBytes = 0;
-        if (!isAnswering && received.heldBytes() > HEAD_MAX_BYTES) {
-            throw new IllegalStateException("the head of a request must have at most " + HEAD_MAX_BYTES + " bytes");
-        }
+
         if (!received.tryTake(bytes.size())) {
             budget.onRefused("the head of a request");
             throw new IllegalStateException("the budget for clients has no room for this request");
@@ -57,9 +56,18 @@ final class ConnectionRoom implements AutoCloseable {
         return bytes;
     }
 
+    /** Counts bytes that reach the parser. TLS reads ahead, so those from the client may already be a long body. */
+    synchronized void onDecrypted(final int bytes) {
+        if (headBytes > HEAD_MAX_BYTES) {
+            throw new IllegalStateException("the head of a request must have at most " + HEAD_MAX_BYTES + " bytes");
+        }
+        headBytes += isAnswering ? 0 : bytes;
+    }
+
     /** The head of a request is complete. */
     synchronized void onRequest() {
         isAnswering = true;
+        headBytes = 0;
         port.onRequest(this);
     }
 

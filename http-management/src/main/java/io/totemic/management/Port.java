@@ -63,7 +63,7 @@ final class Port {
     private final Duration patience;
     private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
     /** Made once: a layer builds the tables of its parser, which all its connections share. */
-    private final BidiFlow<HttpResponse, ByteString, ByteString, HttpRequest, NotUsed> layers;
+    private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> parser;
 
     private final SendBuffers buffers = new SendBuffers();
     private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-requests");
@@ -84,7 +84,7 @@ final class Port {
 
         this.handler = handler;
         settings = ServerSettings.apply(config);
-        layers = httpLayer().atop(security());
+        parser = httpLayer();
         occupancy = new Occupancy(budget, tls.isPresent(), settings.maxConnections());
         patience = config.getDuration("totemic.management.request-patience");
         final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
@@ -121,7 +121,7 @@ final class Port {
                 .via(noMoreRequests.flow())
                 .map(request -> request.addAttribute(AttributeKeys.remoteAddress, client))
                 .via(Connections.of(handler, buffers, patience, room))
-                .join(layers);
+                .join(parser.atop(counted(room)).atop(security()));
         final Flow<ByteString, ByteString, CompletionStage<Done>> all = Flow.<ByteString>create()
                 .map(room::onReceived)
                 .via(http)
@@ -151,6 +151,17 @@ final class Port {
                 .atop(BidiFlow.fromGraph(Http.apply(system)
                         .serverLayer(
                                 settings, Option.empty(), system.classicSystem().log(), tls.isPresent())));
+    }
+
+    private static BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> counted(
+            final ConnectionRoom room) {
+        return BidiFlow.fromFlows(
+                Flow.<SslTlsOutbound>create(), Flow.<SslTlsInbound>create().map(inbound -> {
+                    if (inbound instanceof SessionBytes decrypted) {
+                        room.onDecrypted(decrypted.bytes().size());
+                    }
+                    return inbound;
+                }));
     }
 
     private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security() {
