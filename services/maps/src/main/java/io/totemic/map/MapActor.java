@@ -240,8 +240,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private boolean evict(final long session, final Snapshot<K, V> map) {
-        return capabilities.has(Capability.CLIENT_LOCKS)
-                && sessions.evict(session, map, removal -> sender.send(removal, null, false, outcome -> {}));
+        final Optional<List<EncodedWrites>> removals = sessions.evict(session, map.state());
+        if (capabilities.has(Capability.CLIENT_LOCKS)) {
+            removals.ifPresent(all -> all.forEach(removal -> sender.send(removal, null, false, outcome -> {})));
+        }
+        return removals.isEmpty();
     }
 
     private void offerForReads(final ReadAnswered<K, V> answered) {
@@ -275,6 +278,12 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             encoded = writes.apply(codec);
         } catch (final RuntimeException e) {
             client.accept(WriteOutcome.of(Refusals.of(e)));
+            return () -> {};
+        }
+        final Optional<String> refusal =
+                SessionEntries.refusalOf(encoded, role != Role.SERVING || capabilities.has(Capability.CLIENT_LOCKS));
+        if (refusal.isPresent()) {
+            client.accept(WriteOutcome.of(new NotDone<>(Reason.REFUSED, refusal.get())));
             return () -> {};
         }
         final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();

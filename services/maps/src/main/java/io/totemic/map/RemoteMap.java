@@ -209,7 +209,7 @@ public final class RemoteMap<K, V> implements SharedMap<K, V> {
 
     @Override
     public CompletionStage<?> destroy() {
-        return call(() -> store.destroy(terms()).thenRun(store::close), done -> done);
+        return call(() -> store.destroy(terms()).thenRun(store::close), Function.<Void>identity());
     }
 
     @Override

@@ -13,11 +13,12 @@ import io.totemic.map.core.Stored;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -25,20 +26,19 @@ import java.util.function.Consumer;
  * with it. This class knows to which session each belongs, so that it can also end with that. Part of the actor.
  */
 final class SessionEntries {
-    private static final int PRUNED_FROM = 1_024;
+    private static final long PRUNED_FROM_BYTES = 256 * 1024;
+    private static final int REMOVALS_MAX = 1_024;
 
     /**
-     * @param writtenAt the place of the write; null if it is unknown whether the write was made
-     * @param sentAfter a place before the write
+     * A write that has given an entry to a session, or with session 0 to the node.
+     *
+     * @param since the place of the write; if that is unknown, a place before it
+     * @param isCertain false for a put that was made only if the entry has a later version than {@code since}
      */
-    private record Owner(long session, EncodedKey key, Place writtenAt, Place sentAfter) {
-        boolean owns(final Stored entry, final GroupMember self) {
-            return self.equals(entry.owner())
-                    && (writtenAt != null || entry.version().compareTo(sentAfter) > 0);
-        }
-    }
+    private record Writer(long session, Place since, boolean isCertain) {}
 
-    private final Map<Bytes, Owner> owners = new LinkedHashMap<>();
+    /** The last certain writer of each key, followed by the uncertain ones since. */
+    private final Map<Bytes, List<Writer>> writers = new LinkedHashMap<>();
 
     /** A touch can give an entry to another session without changing its version. */
     private final Map<Bytes, Integer> touchesUnderWay = new HashMap<>();
@@ -46,42 +46,49 @@ final class SessionEntries {
     private MapState state = MapState.EMPTY;
     private Place place = Place.NONE;
     private GroupMember self;
-    private int prunedAtSize = PRUNED_FROM;
+    private long bytesUntilPruning = PRUNED_FROM_BYTES;
 
     void onView(final ReplicatedStateMachine.View<MapState> view) {
         state = view.state();
         place = view.place();
         self = view.self();
-        if (owners.size() >= prunedAtSize && view.isServing()) {
-            owners.values().removeIf(owner -> owner.writtenAt != null && isGone(owner, state, place));
-            prunedAtSize = Math.max(PRUNED_FROM, 2 * owners.size());
+        if (bytesUntilPruning <= 0 && view.isServing()) {
+            writers.entrySet()
+                    .removeIf(each -> !isOwn(state.entries().get(each.getKey()))
+                            && each.getValue().stream()
+                                    .allMatch(one -> one.isCertain && one.since.compareTo(place) <= 0));
+            bytesUntilPruning = PRUNED_FROM_BYTES + (long) MapState.ENTRY_BYTES * writers.size();
         }
     }
 
-    private boolean isGone(final Owner owner, final MapState map, final Place at) {
-        return (owner.writtenAt == null || owner.writtenAt.compareTo(at) <= 0)
-                && owner.key.in(map).filter(entry -> owner.owns(entry, self)).isEmpty();
+    private boolean isOwn(final Stored entry) {
+        return entry != null && self.equals(entry.owner());
     }
 
     /** Any write of this node is sent. Returns what must be told its outcome. */
     Consumer<WriteOutcome> onSent(final EncodedWrites writes) {
-        final BitSet renewals = new BitSet(0);
+        final List<Change> owned = new ArrayList<>(0);
         for (int i = 0; i < writes.changes().size(); i++) {
-            renewals.set(i, givesToWriter(writes.changes().get(i), writes.keys().get(i)));
+            final EncodedKey key = writes.keys().get(i);
+            if (givesToWriter(writes.changes().get(i), key)) {
+                owned.add(writes.changes()
+                        .get(i)
+                        .withKey(key.storedIn(state).stream().findFirst().orElse(key.bytes())));
+            }
         }
-        if (renewals.isEmpty()) {
+        if (owned.isEmpty()) {
             return outcome -> {};
         }
         final Place sentAfter = place;
-        countTouches(writes, 1);
+        countTouches(owned, 1);
         return outcome -> {
-            countTouches(writes, -1);
-            final Place writtenAt = outcome.result() instanceof MapResult.Written written ? written.version() : null;
-            if (writtenAt != null
-                    || (outcome.refusal() != null && outcome.refusal().reason() == Reason.UNKNOWN)) {
-                renewals.stream()
-                        .forEach(i ->
-                                note(new Owner(writes.session(), writes.keys().get(i), writtenAt, sentAfter)));
+            countTouches(owned, -1);
+            if (outcome.result() instanceof MapResult.Written written) {
+                owned.forEach(change -> note(change.key(), new Writer(writes.session(), written.version(), true)));
+            } else if (outcome.refusal() != null && outcome.refusal().reason() == Reason.UNKNOWN) {
+                // No version shows whether a touch was made, so it counts as made.
+                owned.forEach(change -> note(
+                        change.key(), new Writer(writes.session(), sentAfter, change.action() == Change.Action.TOUCH)));
             }
         };
     }
@@ -98,18 +105,38 @@ final class SessionEntries {
                 };
     }
 
-    private void note(final Owner owner) {
-        if (owner.session == 0) {
-            owners.remove(owner.key.bytes());
-        } else if (owner.writtenAt == null) {
-            owners.putIfAbsent(owner.key.bytes(), owner);
-        } else {
-            owners.put(owner.key.bytes(), owner);
+    /** Why this node could not end the entries of these writes with their session; empty if it could. */
+    static Optional<String> refusalOf(final EncodedWrites writes, final boolean canRemove) {
+        if (writes.session() == 0 || writes.changes().stream().noneMatch(Change::isOwned)) {
+            return Optional.empty();
+        }
+        if (!canRemove) {
+            return Optional.of(
+                    "a node runs a build that does not know the ephemeral entries of clients: upgrade all nodes");
+        }
+        return writes.changes().stream()
+                .filter(change -> change.isOwned()
+                        && change.action() == Change.Action.PUT_KEEPING_LIFETIME
+                        && change.condition().equals(Condition.ANY))
+                .findFirst()
+                .map(change -> "a client's ephemeral put that keeps the TTL needs a condition: use updateKeepingTtl");
+    }
+
+    private void note(final Bytes key, final Writer writer) {
+        if (writer.isCertain) {
+            writers.remove(key);
+        }
+        if (writer.session != 0 || writers.containsKey(key)) {
+            final List<Writer> ofKey = writers.computeIfAbsent(key, absent -> new ArrayList<>(1));
+            if (ofKey.isEmpty() || ofKey.get(ofKey.size() - 1).session != writer.session) {
+                ofKey.add(writer);
+            }
+            bytesUntilPruning -= MapState.ENTRY_BYTES + key.length();
         }
     }
 
-    private void countTouches(final EncodedWrites writes, final int more) {
-        for (final Change change : writes.changes()) {
+    private void countTouches(final List<Change> changes, final int more) {
+        for (final Change change : changes) {
             if (change.action() == Change.Action.TOUCH) {
                 touchesUnderWay.merge(
                         change.key(), more, (before, added) -> before + added == 0 ? null : before + added);
@@ -117,27 +144,46 @@ final class SessionEntries {
         }
     }
 
+    /** The session of an entry that ends with this node; 0 if it has none. */
+    private static long sessionOf(final Stored entry, final List<Writer> candidates) {
+        long session = 0;
+        Place since = Place.NONE;
+        for (final Writer each : candidates) {
+            since = each.since.compareTo(since) > 0 ? each.since : since;
+            session = each.isCertain || entry.version().compareTo(since) > 0 ? each.session : session;
+        }
+        return session;
+    }
+
     /**
-     * Has some entries of a session removed that has ended. Returns whether it had none left.
+     * The next removals for a session that has ended; empty if it has no entry left.
      *
      * @param map was read after all writes of the session
      */
-    boolean evict(final long session, final Snapshot<?, ?> map, final Consumer<EncodedWrites> send) {
-        owners.values().removeIf(owner -> owner.session == session && isGone(owner, map.state(), map.place()));
-        final List<Owner> left = owners.values().stream()
-                .filter(owner -> owner.session == session)
-                .limit(PRUNED_FROM)
-                .toList();
-        for (final Owner owner : left) {
-            owner.key
-                    .in(map.state())
-                    .filter(entry -> !touchesUnderWay.containsKey(owner.key.bytes()))
-                    .ifPresent(entry -> {
-                        final Condition stillOwn = new Condition(Condition.Kind.OWN_VERSION, entry.version());
-                        send.accept(EncodedWrites.of(
-                                owner.key, Change.of(owner.key.bytes(), stillOwn, Change.Action.REMOVE, null)));
-                    });
-        }
-        return left.isEmpty();
+    Optional<List<EncodedWrites>> evict(final long session, final MapState map) {
+        final List<Bytes> left = new ArrayList<>();
+        writers.forEach((key, candidates) -> {
+            if (candidates.stream().anyMatch(each -> each.session == session)) {
+                final Stored entry = map.entries().get(key);
+                if (isOwn(entry) && sessionOf(entry, candidates) == session) {
+                    left.add(key);
+                } else {
+                    candidates.removeIf(each -> each.session == session);
+                }
+            }
+        });
+        writers.values().removeIf(candidates -> candidates.stream().allMatch(each -> each.session == 0));
+        return left.isEmpty()
+                ? Optional.empty()
+                : Optional.of(left.stream()
+                        .filter(key -> !touchesUnderWay.containsKey(key))
+                        .limit(REMOVALS_MAX)
+                        .map(key -> removalOf(key, map.entries().get(key)))
+                        .toList());
+    }
+
+    private static EncodedWrites removalOf(final Bytes key, final Stored entry) {
+        final Condition stillOwn = new Condition(Condition.Kind.OWN_VERSION, entry.version());
+        return EncodedWrites.of(EncodedKey.exactly(key), Change.of(key, stillOwn, Change.Action.REMOVE, null));
     }
 }

@@ -17,7 +17,8 @@ import java.util.function.Function;
 
 /**
  * A map of the cluster, as nodes and clients both have it. Reads and writes are linearizable, and the writes of one
- * thread are made in the order of its calls. {@link ReplicatedMap} has all guarantees.
+ * thread are made in the order of its calls. {@link ReplicatedMap} has all guarantees. On a client, a write
+ * that has failed as {@link Reason#UNKNOWN} can still be made after writes that are called later than that failure.
  *
  * <p>Safe from any thread. Every future completes, on a thread that may block. An operation that was not done fails
  * with {@link NotDoneException}.
