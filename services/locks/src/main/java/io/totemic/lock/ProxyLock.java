@@ -27,7 +27,6 @@ public final class ProxyLock {
     public static final String EXPECTED = "totemic.clients.expected";
 
     private final CompletableFuture<Locks.Attempt> attempt;
-    private volatile boolean wasLeased;
 
     /** {@code onChange} runs on any thread, and must only pass the news on. */
     public ProxyLock(
@@ -52,13 +51,13 @@ public final class ProxyLock {
         return answer() instanceof Locks.Held held ? Optional.of(held.caller()) : Optional.empty();
     }
 
-    /** Why the client does not get the lock; empty if it has the lock, or still may. */
+    /** Why the client does not get the lock, or must give it up; empty if it has the lock, or still may. */
     public Optional<Locks.NotHeld> refusal() {
         if (answer() instanceof Locks.NotHeld refused) {
             return Optional.of(refused);
         }
         return holder().map(Caller::tenure)
-                .filter(tenure -> !wasLeased && !tenure.admitsClients())
+                .filter(tenure -> !tenure.admitsClients())
                 .map(tenure -> new Locks.NotHeld(
                         LockTable.Reason.NOT_SERVING,
                         "a node runs a build that does not know clients: upgrade all nodes"));
@@ -84,7 +83,7 @@ public final class ProxyLock {
         if (!tenure.isInForce() || !holder.isHeld()) {
             return Duration.ZERO;
         }
-        wasLeased = true;
+
         return remaining.compareTo(LEASE_MAX) < 0 ? remaining : LEASE_MAX;
     }
 

@@ -41,6 +41,9 @@ final class RingWatch<M> {
     private static final Duration LOOK_FOR_ENDED_INTERVAL = Duration.ofMillis(20);
     private static final Duration LOOK_FOR_LEASE_INTERVAL = Duration.ofMillis(10);
 
+    /** The longest lease of a client, and a second in which the client can stop its work. */
+    private static final Duration CLIENT_TAKEOVER = ProxyLock.LEASE_MAX.plusSeconds(1);
+
     /** What the locks of a node are worth. */
     enum Standing {
         /** The last view of the replica is in force. */
@@ -119,6 +122,11 @@ final class RingWatch<M> {
                 absentees.onRing(verdict == null ? NodeSet.EMPTY : verdict.members(), false);
                 awaitPast();
             }
+            if (!hasServed && verdict != null && givenDelay == null) {
+                // A replica that has ended since this one was opened may have been the only one that knew of its
+                // clients.
+                onReplicaAside();
+            }
             life = view.place().life();
             hasServed = true;
         }
@@ -140,14 +148,10 @@ final class RingWatch<M> {
 
     /** A client has lost a lock at this place. It does not end with its node, so a last will says nothing about it. */
     void onClientLost(final Place at) {
-        if (!at.equals(clientLostAt) && !at.equals(Place.NONE)) {
-            awaitClients();
+        if (!at.equals(clientLostAt)) {
+            clientLeasesEndNs = at.equals(Place.NONE) ? 0 : lease().nowNs() + CLIENT_TAKEOVER.toNanos();
         }
         clientLostAt = at;
-    }
-
-    private void awaitClients() {
-        clientLeasesEndNs = lease().nowNs() + Math.max(ProxyLock.LEASE_MAX.toNanos(), delay().toNanos());
     }
 
     void on(final Signal signal) {
@@ -302,10 +306,7 @@ final class RingWatch<M> {
         if (!isContinued) {
             awaitPast();
         } else {
-            if (!hasServed && !gone.isEmpty() && givenDelay == null) {
-                // The lost nodes may have been the only ones that knew of their clients.
-                awaitClients();
-            }
+
             lostSinceVerdict = lostSinceVerdict.plus(gone);
             for (final NodeId each : gone) {
                 timers.startSingleTimer(each, wrap.apply(new Waited(each)), delay());
