@@ -58,7 +58,7 @@ final class Attachment {
     private int denials;
     private boolean lacksQuorum;
     private long troubledSinceNs;
-    private boolean isAfterGap;
+    private long lastStatus;
     private boolean isClosed;
 
     Attachment(final Loop loop, final Listener listener) {
@@ -129,7 +129,7 @@ final class Attachment {
             Loop.LOG.info("Attached to node {} at {}", opened.node(), servers.get(server));
             session = new Session(loop, server, opened.session());
             isServing = true;
-            isAfterGap = false;
+            lastStatus = 0;
             lacksQuorum = false;
             failedOpenings = 0;
             obstacles.clear();
@@ -170,8 +170,8 @@ final class Attachment {
 
     private void onHeartbeat(final Session of, final Response response, final long sentNs) {
         if (answerOf(response) instanceof Answer.Status status) {
-            final boolean wasAfterGap = isAfterGap;
-            isAfterGap = false;
+            final boolean wasAfterGap = status.number() != lastStatus + 1;
+            lastStatus = status.number();
             if (status.leaving()) {
                 move("the node is leaving");
                 return;
@@ -189,7 +189,7 @@ final class Attachment {
             move(explain(response));
             of.giveUp(explain(response));
         } else {
-            isAfterGap = true;
+
             onTrouble(of, explain(response));
         }
     }

@@ -196,11 +196,25 @@ final class Lane {
                 call.result.complete(new Result(answers.get(i), sentNs));
             }
         }
+        if (answers.stream()
+                .anyMatch(answer -> answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.UNKNOWN)) {
+            refuseLaterWrites();
+        }
         if (isRepeating) {
             loop.after(Attachment.PAUSE, this::resume);
         } else {
             loop.run(this::resume);
         }
+    }
+
+    /** A write with an unknown outcome may still be made, and would then overwrite those that were queued behind it. */
+    private void refuseLaterWrites() {
+        final var why = new Answer.NotDone(
+                Reason.NOT_READY, "it could have overtaken an earlier write whose outcome is unknown");
+        queue.stream()
+                .filter(call -> call.kind == Kind.WRITE && !call.terms.isBlocking())
+                .toList()
+                .forEach(call -> refuse(call, why));
     }
 
     private void resume() {

@@ -54,6 +54,7 @@ final class ClientSession {
 
     private final List<Parked> parked = new ArrayList<>();
     private Heartbeat heartbeat;
+    private long lastStatus;
     private long notedBytes;
     private long activeAtNs;
 
@@ -131,9 +132,13 @@ final class ClientSession {
     }
 
     Answer onWatch(final Call.Watch call) {
-        onUnwatch(call.id());
+
         final Watches.Watch watch =
                 new Watches.Watch(this, call.id(), call.map(), call.key().bytes(), call.prefix());
+        if (watch.equals(watches.get(call.id()))) {
+            return new Answer.Done();
+        }
+        onUnwatch(call.id());
         if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
             return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
         }
@@ -176,6 +181,7 @@ final class ClientSession {
                         || hasChanges()
                         || locks.values().stream().anyMatch(lock -> lock.hasNews(nowNs)))) {
             heartbeat.question.answer(new Answer.Status(
+                    ++lastStatus,
                     isServing,
                     isLeaving,
                     locks.values().stream()

@@ -9,12 +9,13 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.map.Reason;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -31,7 +32,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     private final ActorRef<GatewaySignal> actor;
-    private final Set<CompletableFuture<Answer>> pending = new LinkedHashSet<>();
+    private final Map<Long, List<CompletableFuture<Answer>>> pending = new LinkedHashMap<>();
+    private final AtomicLong lastBatch = new AtomicLong();
+    private int pendingCalls;
     private boolean hasStopped;
 
     /** Without {@code keeping}, clients can use only the maps that the application has opened on this node. */
@@ -48,7 +51,8 @@ public final class Gateway implements AutoCloseable {
                 questions.stream().map(Question::answer).toList();
         // Leases must be renewed also while writers keep the node busy.
         final boolean isUrgent = calls.size() == 1 && calls.get(0) instanceof Call.InSession;
-        if (admit(answers, isUrgent)) {
+        final long batch = lastBatch.incrementAndGet();
+        if (admit(batch, answers, isUrgent)) {
             actor.tell(new GatewaySignal.Batch(questions));
         } else {
             questions.forEach(
@@ -56,24 +60,31 @@ public final class Gateway implements AutoCloseable {
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> {
-                    forget(answers);
+                    forget(batch);
                     return answers.stream().map(CompletableFuture::join).toList();
                 });
     }
 
-    private synchronized boolean admit(final List<CompletableFuture<Answer>> answers, final boolean isUrgent) {
-        return !hasStopped && pending.size() < (isUrgent ? 2 : 1) * PENDING_CALLS_MAX && pending.addAll(answers);
+    private synchronized boolean admit(
+            final long batch, final List<CompletableFuture<Answer>> answers, final boolean isUrgent) {
+        if (hasStopped || pendingCalls >= (isUrgent ? 2 : 1) * PENDING_CALLS_MAX) {
+            return false;
+        }
+        pending.put(batch, answers);
+        pendingCalls += answers.size();
+        return true;
     }
 
-    private synchronized void forget(final List<CompletableFuture<Answer>> answers) {
-        answers.forEach(pending::remove);
+    private synchronized void forget(final long batch) {
+        pendingCalls -=
+                Optional.ofNullable(pending.remove(batch)).map(List::size).orElse(0);
     }
 
     private void onStopped() {
         final List<CompletableFuture<Answer>> left;
         synchronized (this) {
             hasStopped = true;
-            left = List.copyOf(pending);
+            left = pending.values().stream().flatMap(List::stream).toList();
         }
         left.forEach(answer -> answer.complete(new Answer.NotDone(Reason.UNKNOWN, "the node has ended")));
     }

@@ -12,6 +12,8 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.ProxyLock;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
+import io.totemic.spi.Keeping;
+import io.totemic.spi.ReplicaRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -97,13 +99,19 @@ final class States {
 
     /** Answers a call whose map has not appeared. */
     void refuseAbsent(final Question question, final Call.ToMap call) {
+        final ReplicaRegistry registry = node.services().registry();
+        final Optional<String> delay =
+                registry.reasonOf(ProxyMap.groupOf(call.map())).or(() -> registry.reasonOf(Keeping.KEEPERS));
         if (keeping.isEmpty()) {
             question.refuse(
                     Reason.NOT_READY,
                     "map " + call.map() + " is not open on node " + node.self()
                             + ", which is no keeper: open the map in its application");
-        } else if (call.create()) {
-            question.refuse(Reason.NOT_READY, "map " + call.map() + " is being opened");
+        } else if (call.create() || delay.isPresent()) {
+            question.refuse(
+                    Reason.NOT_READY,
+                    "map " + call.map() + " is being opened"
+                            + delay.map(why -> ": " + why).orElse(""));
         } else {
             question.refuse(Reason.REFUSED, "map " + call.map() + " does not exist, or was destroyed");
         }

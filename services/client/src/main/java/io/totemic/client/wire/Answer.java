@@ -43,8 +43,9 @@ public sealed interface Answer {
     /** Nothing was done, because this node does not know the session. */
     record SessionEnded() implements Answer {}
 
-    /** The answer to a heartbeat. */
-    record Status(boolean serving, boolean leaving, List<Lock> locks, List<Changed> changes) implements Answer {
+    /** The answer to a heartbeat. A gap in the numbers means that changes may have been missed. */
+    record Status(long number, boolean serving, boolean leaving, List<Lock> locks, List<Changed> changes)
+            implements Answer {
         @Override
         public long contentBytes() {
             return (long) Item.FRAME_BYTES * (locks.size() + changes.size())

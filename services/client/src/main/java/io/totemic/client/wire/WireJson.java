@@ -48,10 +48,11 @@ public final class WireJson {
 
     private static final int NESTING_MAX = 200;
     private static final int TOKENS_MAX = 500_000;
-    private static final ObjectMapper RAW = mapper(false);
-    private static final ObjectMapper READABLE = mapper(true);
-    private static final ObjectReader ANSWERS =
-            RAW.readerFor(Answer[].class).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper RAW = mapper(false, TOKENS_MAX);
+    private static final ObjectMapper READABLE = mapper(true, TOKENS_MAX);
+    private static final ObjectReader ANSWERS = mapper(false, Long.MAX_VALUE)
+            .readerFor(Answer[].class)
+            .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private interface Reading<T> {
         T from(JsonParser in) throws IOException;
@@ -63,7 +64,7 @@ public final class WireJson {
 
     private WireJson() {}
 
-    private static ObjectMapper mapper(final boolean isReadable) {
+    private static ObjectMapper mapper(final boolean isReadable, final long tokensMax) {
         final SimpleModule forms = new SimpleModule("totemic-client");
         add(forms, Bytes.class, DataForms::readValue, (value, out) -> DataForms.writeValue(value, out, isReadable));
         add(forms, EncodedKey.class, DataForms::readKey, (key, out) -> DataForms.writeKey(key, out, isReadable));
@@ -71,7 +72,7 @@ public final class WireJson {
         final JsonFactory json = JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(NESTING_MAX)
-                        .maxTokenCount(TOKENS_MAX)
+                        .maxTokenCount(tokensMax)
                         .build())
                 .build();
         return new ObjectMapper(json)

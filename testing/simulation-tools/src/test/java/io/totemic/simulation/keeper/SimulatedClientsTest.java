@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** Clients in virtual time. Nodes 2 and 3 are keepers, and node 1 is an application. */
@@ -211,6 +212,31 @@ final class SimulatedClientsTest {
         assertThat(await(successor())).isInstanceOf(Locks.Held.class);
         assertThat(await(gateway.call(List.of(new Call.OpenSession()))))
                 .hasOnlyElementsOfType(Answer.SessionOpened.class);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldNotLetAQueuedWriteOvertakeAnUnknownOne(final SimulatedCluster given) {
+        start(given);
+        final SharedMap<String, String> map = mapOf(cluster.client(2, 3));
+        await(map.put("a", "0"));
+
+        cluster.pause(2, Duration.ofSeconds(8));
+        final var first = map.put("a", "1").<Throwable>handle((version, failure) -> failure);
+        final var second = map.put("a", "2").<Throwable>handle((version, failure) -> failure);
+
+        assertThat(await(first)).hasMessageContaining("UNKNOWN");
+        assertThat(await(second)).hasMessageContainingAll("NOT_READY", "overtaken");
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldAnswerManyLongReadsInOneBatch(final SimulatedCluster given) {
+        start(given);
+        await(ofNode.write(
+                IntStream.range(0, 2_000).mapToObj(i -> Write.put("k" + i, "")).toList()));
+        final SharedMap<String, String> map = mapOf(cluster.client(2));
+
+        assertThat(Stream.generate(map::read).limit(20).toList())
+                .allMatch(read -> await(read).size() == 2_000);
     }
 
     private static void assertOnlyLastIsFull(final List<Answer> answers) {
