@@ -26,10 +26,10 @@ final class KeeperNode {
 
     private KeeperNode() {}
 
-    /** One of the first three nodes, which all histories have. */
+    /** Any one node. */
     static NodeSet of(final SimulatedCluster cluster) {
         return SimulatedCluster.nodes(
-                1 + Math.floorMod(cluster.seed(), Math.min(3, cluster.all().size())));
+                1 + Math.floorMod(cluster.seed(), cluster.all().size()));
     }
 
     /** The revision of each entry of this map, by its encoded key; empty unless the replica on the node serves. */

@@ -50,7 +50,8 @@ final class PeopleHistory implements History {
 
     /** Lets one host run a keeper in place of the application. Returns this object. */
     PeopleHistory withKeeper() {
-        keepers = KeeperNode.of(cluster);
+        // A cluster may begin with host 1 alone, and the operator adds no node before there is a map.
+        keepers = SimulatedCluster.nodes(2 + Math.floorMod(cluster.seed(), 2));
         return this;
     }
 
@@ -127,7 +128,7 @@ final class PeopleHistory implements History {
         final BooleanSupplier serves = () -> operator.isContent()
                 && ((tenants.keys() > keys && tenants.grants() > grants) || hasOnlyKeepers())
                 && operator.nodes().stream()
-                        .allMatch(node -> (tenants.hasReadSince(node, healed) || hasNoMap())
+                        .allMatch(node -> tenants.hasReadSince(node, healed)
                                 && tenants.complaintsOf(node).isEmpty());
         while (!serves.getAsBoolean()
                 && cluster.now().compareTo(healed.plus(LAST)) < 0
@@ -139,11 +140,6 @@ final class PeopleHistory implements History {
                 .map(node -> "\n  " + cluster.view(node) + " " + tenants.complaintsOf(node))
                 .collect(Collectors.joining("", "Rest: the cluster does not serve:", "")));
         keepers.and(cluster.up()).forEach(keeper -> tenants.checkKept(keeper, keys));
-    }
-
-    /** A cluster that has begun with the keeper alone may never get an application. */
-    private boolean hasNoMap() {
-        return hasOnlyKeepers() && tenants.keys() == 0;
     }
 
     /** The operator may remove all hosts that write. */
