@@ -10,7 +10,7 @@
   </parent>
   <artifactId>totemic-spring-boot-starter</artifactId>
   <name>Totemic starter for Spring Boot</name>
-  <description>A node in a Spring Boot 3 or 4 application, with health, metrics, ShedLock and a LockRegistry.</description>
+  <description>A node or a client in a Spring Boot 3 or 4 application, with health, metrics, ShedLock and a LockRegistry.</description>
 
   <!-- Built and tested with Spring Boot 3; the module examples/spring tests it with 4. -->
   <properties>

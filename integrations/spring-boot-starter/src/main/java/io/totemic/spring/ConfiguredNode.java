@@ -11,6 +11,8 @@ import io.totemic.embedded.NodeBuilder;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
+import io.totemic.management.access.AccessSettings;
+import io.totemic.management.access.HttpsSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -32,13 +34,11 @@ final class ConfiguredNode {
             final TotemicProperties properties,
             final String applicationName,
             final List<NodeBuilderCustomizer> customizers) {
-        final TotemicProperties.Http http = properties.http();
-        require(
-                http.address() != null || http.tokenFile() == null,
-                "totemic.http.token-file needs totemic.http.address");
-        final Optional<ManagementSettings> server = Optional.ofNullable(http.address())
-                .map(ManagementSettings::parse)
-                .map(plain -> http.tokenFile() == null ? plain : plain.withTokenFile(Path.of(http.tokenFile())));
+        final Optional<ManagementSettings> server = serverOf(properties.http(), properties.https());
+        if (properties.alone() && !properties.servers().isEmpty()) {
+            NodeLoggers.get("totemic.MAIN")
+                    .warn("totemic.alone is set, so the servers are ignored: this instance shares no lock or map");
+        }
         if (properties.alone()
                 && (!properties.peers().isEmpty() || properties.dns().name() != null)) {
             NodeLoggers.get("totemic.MAIN")
@@ -55,6 +55,35 @@ final class ConfiguredNode {
             node.close();
             throw e;
         }
+    }
+
+    private static Optional<ManagementSettings> serverOf(
+            final TotemicProperties.Http http, final TotemicProperties.Https https) {
+        final Optional<HttpsSettings> tls = tlsOf(https);
+        if (http.address() == null) {
+            require(http.tokenFile() == null, "totemic.http.token-file needs totemic.http.address");
+            require(http.clientTokenFile() == null, "totemic.http.client-token-file needs totemic.http.address");
+            require(tls.isEmpty(), "totemic.https.address needs totemic.http.address, such as 127.0.0.1:7626");
+            return Optional.empty();
+        }
+        final Optional<Path> ofOperators = Optional.ofNullable(http.tokenFile()).map(Path::of);
+        final Optional<Path> ofClients =
+                Optional.ofNullable(http.clientTokenFile()).map(Path::of);
+        final AccessSettings access = new AccessSettings(tls, ofOperators, ofOperators.isPresent(), ofClients);
+        access.check();
+        return Optional.of(ManagementSettings.parse(http.address()).withAccess(access));
+    }
+
+    private static Optional<HttpsSettings> tlsOf(final TotemicProperties.Https https) {
+        if (https.address() == null && https.certificate() == null && https.key() == null) {
+            return Optional.empty();
+        }
+        require(
+                https.address() != null && https.certificate() != null && https.key() != null,
+                "set all of totemic.https.address, totemic.https.certificate and totemic.https.key");
+        final ManagementSettings address = ManagementSettings.parse(https.address());
+        return Optional.of(new HttpsSettings(
+                address.host(), address.port(), Path.of(https.certificate()), Path.of(https.key()), Optional.empty()));
     }
 
     private static NodeBuilder builderOf(
@@ -78,7 +107,8 @@ final class ConfiguredNode {
         // Never alone by default: instances that have lost their configuration would all hold the same lock.
         require(
                 sources == 1 || (sources == 0 && mayBeAdded),
-                "set either totemic.peers or totemic.dns.name; or totemic.alone=true for a laptop or a test");
+                "set either totemic.peers or totemic.dns.name; or totemic.alone=true for a laptop or a test;"
+                        + " or totemic.servers for a client");
         final long keys = Stream.of(properties.keyFile() != null, properties.key() != null, properties.unencrypted())
                 .filter(isSet -> isSet)
                 .count();

@@ -5,11 +5,18 @@
 package io.totemic.spring;
 
 import io.totemic.Totemic;
+import io.totemic.client.TotemicClient;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The health of a node, for Spring Boot 3 and 4, whose classes for it differ. Never waits. */
+/** The health of a node or a client, for Spring Boot 3 and 4, whose classes for it differ. Never waits. */
 record NodeHealth(String status, Map<String, ?> details) {
+
+    static NodeHealth of(final TotemicClient client) {
+        return new NodeHealth(
+                client.isReady() ? "UP" : "OUT_OF_SERVICE",
+                Map.of("server", client.server().orElse("none")));
+    }
 
     static NodeHealth of(final Totemic totemic) {
         final Map<String, String> waiting = new TreeMap<>();

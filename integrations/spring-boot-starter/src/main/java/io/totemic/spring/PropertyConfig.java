@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.totemic.embedded.ApplicationConfig;
+import io.totemic.lock.ProxyLock;
 import io.totemic.node.SettingNames;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,9 @@ final class PropertyConfig {
         Optional.ofNullable(properties.nodeId()).ifPresent(id -> config.values.put("totemic.node-id", id.toString()));
         properties.cluster().forEach(config::addToCluster);
         properties.settings().forEach(config::addSetting);
+        if (properties.http().clientTokenFile() != null) {
+            config.values.putIfAbsent(ProxyLock.EXPECTED, "on");
+        }
         return ((ConfigObject) withLists(ConfigFactory.parseMap(config.values, "Spring properties")
                         .root()))
                 .toConfig();

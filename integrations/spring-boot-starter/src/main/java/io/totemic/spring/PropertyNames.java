@@ -39,7 +39,16 @@ final class PropertyNames {
                     "udp-port",
                     "state-directory",
                     "http.address",
-                    "http.token-file")
+                    "http.token-file",
+                    "http.client-token-file",
+                    "https.address",
+                    "https.certificate",
+                    "https.key",
+                    "servers",
+                    "token-file",
+                    "token",
+                    "ca-file",
+                    "timeout")
             .map(name -> "totemic." + name)
             .toList();
 
@@ -48,10 +57,12 @@ final class PropertyNames {
     private static final String BESIDE_OWN_NODE = " is not applied by the starter, because the application has an"
             + " EmbeddedNode of its own. To keep the properties, use a NodeBuilderCustomizer instead";
 
+    private static final Pattern OF_CLIENT = Pattern.compile("totemic(servers\\d*|token|tokenfile|cafile|timeout)");
+
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("totemic");
 
     /** The maps with their keys, and a section that a file leaves empty. */
-    private static final Pattern SECTION = Pattern.compile("totemic\\.((cluster|settings)([.\\[].*)?|dns|http)");
+    private static final Pattern SECTION = Pattern.compile("totemic\\.((cluster|settings)([.\\[].*)?|dns|https?)");
 
     /** Kubernetes gives each pod such variables for each service, also for one whose name begins with totemic. */
     private static final Pattern SERVICE_LINK =
@@ -97,9 +108,9 @@ final class PropertyNames {
      * Refuses an unknown property in a file or on the command line, and warns of one in the environment, which other
      * programs use too. The node itself checks system properties.
      *
-     * @param hasOwnNode whether the application builds the node, so that no property has an effect
+     * @param isOwn whether the application builds the node or the client, so that no property has an effect
      */
-    static void check(final Environment environment, final boolean hasOwnNode) {
+    static void check(final Environment environment, final boolean isOwn) {
         final List<String> refusals = new ArrayList<>();
         for (final ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source instanceof IterableConfigurationPropertySource names && !isSystemProperties(source)) {
@@ -113,8 +124,8 @@ final class PropertyNames {
                                 refusals.add(new PropertyNames().unknown(name));
                             } else if (!isProperty(name)) {
                                 warn("In the environment, " + new PropertyNames().unknown(name));
-                            } else if (hasOwnNode && !name.equals("totemic.enabled")) {
-                                warn(name + BESIDE_OWN_NODE);
+                            } else if (!name.equals("totemic.enabled")) {
+                                whyIgnored(name, environment, isOwn).ifPresent(why -> warn(name + why));
                             }
                         });
             }
@@ -122,6 +133,26 @@ final class PropertyNames {
         if (!refusals.isEmpty()) {
             throw new IllegalStateException(String.join("\n", refusals));
         }
+    }
+
+    static Optional<String> whyIgnored(final String name, final Environment environment, final boolean isOwn) {
+        final String letters = name.replaceAll("\\W", "");
+        final boolean isOfClient = OF_CLIENT.matcher(letters).matches();
+        final boolean choosesMode = letters.startsWith("totemicservers") || letters.equals("totemicalone");
+        if (ClientMode.isOn(environment)) {
+            return choosesMode || (isOfClient && !isOwn)
+                    ? Optional.empty()
+                    : Optional.of(
+                            isOfClient
+                                    ? " has no effect, because the application has a TotemicClient of its own"
+                                    : " has no effect, because totemic.servers makes the application a client");
+        }
+        if (isOwn) {
+            return Optional.of(BESIDE_OWN_NODE);
+        }
+        return isOfClient && !choosesMode
+                ? Optional.of(" has no effect on a node: it is for a client of totemic.servers")
+                : Optional.empty();
     }
 
     private static Object valueOf(final ConfigurationPropertyName name, final ConfigurationPropertySource source) {

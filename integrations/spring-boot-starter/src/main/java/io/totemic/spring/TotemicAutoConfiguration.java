@@ -6,6 +6,7 @@ package io.totemic.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.totemic.Totemic;
+import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.NodeMeters;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -28,13 +29,14 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.scheduling.TaskScheduler;
 
-/** A node that starts with the application context, and leaves after the web server and all beans that use it. */
+/** A node or a client that starts with the context, and leaves after the web server and all beans that use it. */
 @AutoConfiguration
 @ConditionalOnProperty(name = "totemic.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(TotemicProperties.class)
@@ -44,6 +46,7 @@ public class TotemicAutoConfiguration {
     @Bean
     @Lazy(false)
     @ConditionalOnMissingBean
+    @Conditional(ClientMode.Off.class)
     EmbeddedNode totemicNode(
             final TotemicProperties properties,
             final Environment environment,
@@ -54,10 +57,32 @@ public class TotemicAutoConfiguration {
                 customizers.orderedStream().toList());
     }
 
+    /** Never lazy, so that a wrong token or certificate fails the start. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    @Conditional(ClientMode.class)
+    TotemicClient totemicClient(final TotemicProperties properties) {
+        return ConfiguredClient.connect(properties);
+    }
+
+    @Bean
+    @Conditional(ClientMode.class)
+    Backend totemicClientBackend(final TotemicClient client) {
+        return new Backend(client, () -> NodeHealth.of(client), () -> new ClientClaims(client));
+    }
+
+    @Bean
+    @Conditional(ClientMode.Off.class)
+    Backend totemicNodeBackend(final EmbeddedNode node, final Totemic totemic) {
+        return new Backend(node, () -> NodeHealth.of(totemic), () -> new NodeClaims(totemic));
+    }
+
     /** Runs before the properties are bound, because Spring's own refusal does not say which name was meant. */
     @Bean
     static BeanFactoryPostProcessor totemicPropertyCheck(final Environment environment) {
-        return beans -> PropertyNames.check(environment, !isStarters(beans, "totemicNode"));
+        return beans -> PropertyNames.check(
+                environment, !isStarters(beans, "totemicNode") && !isStarters(beans, "totemicClient"));
     }
 
     @Bean
@@ -74,12 +99,14 @@ public class TotemicAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
+    @Conditional(ClientMode.Off.class)
     Totemic totemic(final EmbeddedNode node) {
         return node.totemic();
     }
 
     /** A node that has ended needs a new process. One without quorum does not: a restart might cost its state. */
     @Bean
+    @Conditional(ClientMode.Off.class)
     ApplicationListener<ApplicationReadyEvent> totemicLiveness(final Totemic totemic) {
         return ready -> totemic.whenTerminated()
                 .whenCompleteAsync(
@@ -92,6 +119,7 @@ public class TotemicAutoConfiguration {
     }
 
     @Bean
+    @Conditional(ClientMode.Off.class)
     MeterBinder totemicMeters(final Totemic totemic) {
         return new NodeMeters(totemic);
     }
@@ -102,9 +130,9 @@ public class TotemicAutoConfiguration {
     static class Boot3Health {
         @Bean
         @ConditionalOnMissingBean(name = "totemicHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator totemicHealthIndicator(final Totemic totemic) {
+        org.springframework.boot.actuate.health.HealthIndicator totemicHealthIndicator(final Backend backend) {
             return () -> {
-                final NodeHealth health = NodeHealth.of(totemic);
+                final NodeHealth health = backend.health().get();
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -119,9 +147,9 @@ public class TotemicAutoConfiguration {
     static class Boot4Health {
         @Bean
         @ConditionalOnMissingBean(name = "totemicHealthIndicator")
-        HealthIndicator totemicHealthIndicator(final Totemic totemic) {
+        HealthIndicator totemicHealthIndicator(final Backend backend) {
             return () -> {
-                final NodeHealth health = NodeHealth.of(totemic);
+                final NodeHealth health = backend.health().get();
                 return Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -135,8 +163,8 @@ public class TotemicAutoConfiguration {
     static class ShedLock {
         @Bean
         @Lazy(false)
-        LockProvider totemicLockProvider(final Totemic totemic) {
-            return new TotemicLockProvider(totemic);
+        LockProvider totemicLockProvider(final Backend backend) {
+            return new TotemicLockProvider(backend.claims().get());
         }
 
         /** Schedulers end first, so that their last jobs can unlock. */
@@ -160,11 +188,11 @@ public class TotemicAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        LockRegistry totemicLockRegistry(final EmbeddedNode node) {
+        LockRegistry totemicLockRegistry(final Backend backend) {
             return key -> {
                 // Other objects may print differently on each node.
                 if (key instanceof String name) {
-                    return node.lock(name).withUntimedReentry();
+                    return backend.coordinator().lock(name).withUntimedReentry();
                 }
                 throw new IllegalArgumentException("the key of a lock is " + key + ", must be a String");
             };

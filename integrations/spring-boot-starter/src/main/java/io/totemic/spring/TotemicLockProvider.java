@@ -6,19 +6,14 @@ package io.totemic.spring;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.totemic.Quorum;
 import io.totemic.Totemic;
 import io.totemic.calls.DaemonThreads;
+import io.totemic.client.TotemicClient;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.Lifetime;
-import io.totemic.map.MapSettings;
-import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
-import io.totemic.protocol.QuorumStatus;
-import io.totemic.protocol.QuorumVerdict;
 import io.totemic.replicated.Place;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -49,7 +44,7 @@ import org.slf4j.Logger;
  * <p>An attempt is skipped as soon as the node knows that it has no quorum. A grant that takes longer than 90 % of
  * {@code lockAtLeastFor} is given back, since another node may have run the job for the same firing meanwhile.
  *
- * <p>Safe from any thread. Create one on each node.
+ * <p>Safe from any thread. Create one on each node or client.
  */
 public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCloseable {
 
@@ -63,8 +58,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
 
     private static final long QUORUM_POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Quorum quorum;
-    private final ReplicatedMap<String, String> claims;
+    private final JobClaims claims;
     private final String ownPrefix;
     private final AtomicLong numbers = new AtomicLong();
 
@@ -75,16 +69,20 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
             new ScheduledThreadPoolExecutor(1, new DaemonThreads("totemic-shedlock"));
 
     /** Opens the map {@code shedlock} on this node. */
-    @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
     public TotemicLockProvider(final Totemic totemic) {
-        quorum = totemic.quorum();
+        this(new NodeClaims(totemic));
+    }
+
+    /** Uses the map {@code shedlock} of the servers. Attempts are skipped once none has served for five seconds. */
+    public TotemicLockProvider(final TotemicClient client) {
+        this(new ClientClaims(client));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // ends with the timer
+    TotemicLockProvider(final JobClaims claims) {
+        this.claims = claims;
         timer.setRemoveOnCancelPolicy(true);
-        ownPrefix = "node " + totemic.self() + " " + UUID.randomUUID() + " ";
-        // The scheduler's thread waits for the answers, so they must not wait for the application's callbacks.
-        claims = ReplicatedMap.open(
-                totemic,
-                "shedlock",
-                MapSettings.of(String.class, String.class).durable().withDirectCallbacks());
+        ownPrefix = claims.owner() + " " + UUID.randomUUID() + " ";
         timer.scheduleWithFixedDelay(this::sweep, SWEEP_INTERVAL_MS, SWEEP_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -124,7 +122,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
 
         @Override
         public long getAsLong() {
-            wasInterrupted |= !claims.local().isServing();
+            wasInterrupted |= !claims.isServing();
             return limitNs() - (System.nanoTime() - beganNs);
         }
 
@@ -142,8 +140,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     /** Empty unless the change was made, and confirmed in time. The sweep removes a claim that is made later. */
     @SuppressWarnings("FutureReturnValueIgnored") // the sweep makes up for a failure
     private Optional<Place> attempt(final Write<String, String> change, final LongSupplier leftNs) {
-        final CompletableFuture<Optional<Place>> answer =
-                claims.write(List.of(change)).toCompletableFuture();
+        final CompletableFuture<Optional<Place>> answer = claims.write(change).toCompletableFuture();
         final Wait wait = await(answer, leftNs);
         if (wait == Wait.ANSWERED) {
             return resultOf(change, answer);
@@ -151,7 +148,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
         answer.thenAccept(made -> made.ifPresent(revision -> claims.remove(change.key(), revision)));
         answer.cancel(false);
         if (wait == Wait.NO_QUORUM) {
-            LOG.warn("Job {} is skipped here: this node has no quorum", change.key());
+            LOG.warn("Job {} is skipped here: this instance has no quorum", change.key());
         } else if (wait == Wait.TOO_LATE) {
             LOG.warn(
                     "Job {} is skipped here: the cluster has not answered in time for its lockAtLeastFor or"
@@ -170,19 +167,19 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
 
     /** Waits while the ring changes, but not on a ring without quorum. Each call to the map has a timeout too. */
     private Wait await(final CompletableFuture<?> answer, final LongSupplier leftNs) {
-        CompletableFuture<QuorumStatus> status = null;
+        CompletableFuture<Boolean> lacksQuorum = null;
         while (leftNs.getAsLong() > 0) {
             if (answer.isDone()) {
                 return Wait.ANSWERED;
             }
-            if (status != null && status.isDone()) {
-                if (!status.isCompletedExceptionally() && lacksQuorum(status.join())) {
+            if (lacksQuorum != null && lacksQuorum.isDone()) {
+                if (!lacksQuorum.isCompletedExceptionally() && lacksQuorum.join()) {
                     return Wait.NO_QUORUM;
                 }
-                status = null;
+                lacksQuorum = null;
             }
-            if (status == null && !claims.local().isServing()) {
-                status = quorum.status().toCompletableFuture();
+            if (lacksQuorum == null && !claims.isServing()) {
+                lacksQuorum = claims.lacksQuorum().toCompletableFuture();
             }
             try {
                 answer.get(Math.min(leftNs.getAsLong(), QUORUM_POLL_NS), NANOSECONDS);
@@ -194,10 +191,6 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
             }
         }
         return Wait.TOO_LATE;
-    }
-
-    private static boolean lacksQuorum(final QuorumStatus status) {
-        return status.ringId() != null && status.verdict().state() == QuorumVerdict.State.NOT_QUORATE;
     }
 
     private Optional<SimpleLock> renew(
@@ -245,13 +238,11 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     }
 
     private void sweep() {
-        if (claims.local().isServing()) {
-            claims.local().forEach((name, entry) -> {
-                if (entry.value().startsWith(ownPrefix) && !wanted.contains(entry.value())) {
-                    claims.remove(name, entry.version());
-                }
-            });
-        }
+        claims.sweep((name, entry) -> {
+            if (entry.value().startsWith(ownPrefix) && !wanted.contains(entry.value())) {
+                claims.remove(name, entry.version());
+            }
+        });
     }
 
     /** The locks of jobs that still run remain until their time is over. */
@@ -259,7 +250,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
     public void close() {
         timer.shutdownNow();
         sweep();
-        claims.closeAsync().toCompletableFuture().join();
+        claims.close();
     }
 
     /** A TTL counts whole seconds, so it serves only if this process ends first. Otherwise a timer ends the lock. */
@@ -292,7 +283,6 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
             return !isSettled.getAndSet(true);
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // the TTL and the sweep make up for a failure
         private void giveBack() {
             wanted.remove(claim);
             claims.remove(lockConfiguration.getName(), revision);
@@ -315,7 +305,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
         /** Without quorum the scheduler's thread goes on, and the change is made when quorum returns. */
         private void tell(final Write<String, String> change) {
             final CompletableFuture<Optional<Place>> answer =
-                    claims.write(List.of(change)).toCompletableFuture();
+                    claims.write(change).toCompletableFuture();
             if (await(answer, () -> Long.MAX_VALUE) == Wait.ANSWERED) {
                 resultOf(change, answer);
             }
@@ -331,7 +321,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
                 return Optional.empty();
             }
             final Optional<SimpleLock> extended =
-                    renew(longer, claim, revision, touch -> resultOf(touch, claims.write(List.of(touch))));
+                    renew(longer, claim, revision, touch -> resultOf(touch, claims.write(touch)));
             if (extended.isEmpty()) {
                 schedule(left.get(), this::giveBack);
             }

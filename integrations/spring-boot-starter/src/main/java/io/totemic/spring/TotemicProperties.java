@@ -4,16 +4,21 @@
  */
 package io.totemic.spring;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
 
 /**
  * The properties under {@code totemic}. One that is misspelled fails the start.
  *
- * @param enabled Whether to start a node.
- * @param alone Whether to run a cluster of one with temporary state, for a laptop or a test. Ignores peers and key.
+ * @param enabled Whether to start a node or a client.
+ * @param alone Whether to run a cluster of one with temporary state, for a laptop or a test. Ignores peers, servers
+ *     and key.
  * @param name Name of the cluster; by default spring.application.name.
  * @param peers Host names or addresses of all nodes. Their order gives their ids, so it must stay.
  * @param self Which of the peers this node is. Needed unless exactly one has an address of this host.
@@ -27,6 +32,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param http The page and the routes for operators.
  * @param cluster Further keys of corosync.conf, such as totem.token.
  * @param settings Further keys of Totemic's reference.conf, such as replicas.hand-over.
+ * @param https A second port with TLS, which clients on other hosts need.
+ * @param servers URLs of nodes, such as https://a:7627, instead of peers. The application is then a client.
+ * @param tokenFile File with the token that admits this client.
+ * @param token The token itself, instead of a file.
+ * @param caFile Certificates that this client trusts, as PEM; by default those of the JDK.
+ * @param timeout How long the start of this client and each of its calls to a map keep trying; 30 s by default.
  */
 @ConfigurationProperties(prefix = "totemic", ignoreUnknownFields = false)
 public record TotemicProperties(
@@ -44,7 +55,57 @@ public record TotemicProperties(
         String stateDirectory,
         @DefaultValue Http http,
         @DefaultValue Map<String, String> cluster,
-        @DefaultValue Map<String, String> settings) {
+        @DefaultValue Map<String, String> settings,
+        @DefaultValue Https https,
+        @DefaultValue List<String> servers,
+        String tokenFile,
+        String token,
+        String caFile,
+        @DurationUnit(ChronoUnit.SECONDS) Duration timeout) {
+
+    @ConstructorBinding
+    public TotemicProperties {}
+
+    /** The properties of a node without HTTPS. */
+    public TotemicProperties(
+            final boolean enabled,
+            final boolean alone,
+            final String name,
+            final List<String> peers,
+            final String self,
+            final Integer nodeId,
+            final Dns dns,
+            final String keyFile,
+            final String key,
+            final boolean unencrypted,
+            final Integer udpPort,
+            final String stateDirectory,
+            final Http http,
+            final Map<String, String> cluster,
+            final Map<String, String> settings) {
+        this(
+                enabled,
+                alone,
+                name,
+                peers,
+                self,
+                nodeId,
+                dns,
+                keyFile,
+                key,
+                unencrypted,
+                udpPort,
+                stateDirectory,
+                http,
+                cluster,
+                settings,
+                new Https(null, null, null),
+                List.of(),
+                null,
+                null,
+                null,
+                null);
+    }
 
     /**
      * Nodes from DNS.
@@ -59,12 +120,30 @@ public record TotemicProperties(
      *
      * @param address HOST:PORT of the page and the routes for operators, such as 127.0.0.1:7626; off by default.
      * @param tokenFile File with the token that entries, backups and recovery need.
+     * @param clientTokenFile File with the tokens that admit clients to this node, one on each line.
      */
-    public record Http(String address, String tokenFile) {}
+    public record Http(String address, String tokenFile, String clientTokenFile) {
+        @ConstructorBinding
+        public Http {}
 
-    /** Without the key. */
+        /** Admits no clients. */
+        public Http(final String address, final String tokenFile) {
+            this(address, tokenFile, null);
+        }
+    }
+
+    /**
+     * The same server with TLS.
+     *
+     * @param address HOST:PORT, such as 0.0.0.0:7627; off by default.
+     * @param certificate File with the certificate chain of this node, as PEM.
+     * @param key File with the private key of that certificate, as PEM.
+     */
+    public record Https(String address, String certificate, String key) {}
+
+    /** Without the key and the token. */
     @Override
     public String toString() {
-        return "TotemicProperties[name=" + name + ", peers=" + peers + "]";
+        return "TotemicProperties[name=" + name + ", peers=" + peers + ", servers=" + servers + "]";
     }
 }

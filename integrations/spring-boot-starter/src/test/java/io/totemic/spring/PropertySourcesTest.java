@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.node.SettingNames;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -80,9 +81,15 @@ final class PropertySourcesTest {
                         true,
                         1,
                         "1",
-                        new TotemicProperties.Http("1", "1"),
+                        new TotemicProperties.Http("1", "1", "1"),
                         Map.of(),
-                        Map.of()));
+                        Map.of(),
+                        new TotemicProperties.Https("1", "1", "1"),
+                        List.of("1"),
+                        "1",
+                        "1",
+                        "1",
+                        Duration.ofSeconds(1)));
     }
 
     @Test

@@ -1,0 +1,39 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import java.util.List;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Holds if the application is a client. {@code totemic.alone} overrides the servers, as it does the peers. */
+final class ClientMode implements Condition {
+
+    /** Holds if the application is a node. */
+    static final class Off implements Condition {
+        @Override
+        public boolean matches(final ConditionContext context, final AnnotatedTypeMetadata bean) {
+            return !isOn(context.getEnvironment());
+        }
+    }
+
+    static boolean isOn(final Environment environment) {
+        final Binder properties = Binder.get(environment);
+        final List<String> servers = properties
+                .bind("totemic.servers", Bindable.listOf(String.class))
+                .orElse(List.of());
+        return !servers.isEmpty()
+                && !properties.bind("totemic.alone", Boolean.class).orElse(false);
+    }
+
+    @Override
+    public boolean matches(final ConditionContext context, final AnnotatedTypeMetadata bean) {
+        return isOn(context.getEnvironment());
+    }
+}

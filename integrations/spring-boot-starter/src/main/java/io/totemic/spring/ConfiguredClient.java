@@ -1,0 +1,45 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import io.totemic.client.ClientBuilder;
+import io.totemic.client.TotemicClient;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Connects a client as the properties say. Errors name properties, not the methods of the builder. */
+final class ConfiguredClient {
+    private ConfiguredClient() {}
+
+    static TotemicClient connect(final TotemicProperties properties) {
+        if (!properties.peers().isEmpty()
+                || properties.dns().name() != null
+                || properties.cluster().keySet().stream().anyMatch(key -> key.startsWith("nodelist"))) {
+            throw new IllegalStateException("set either totemic.servers for a client, or totemic.peers,"
+                    + " totemic.dns.name or a nodelist for a node, but not both");
+        }
+        if ((properties.tokenFile() == null) == (properties.token() == null)) {
+            throw new IllegalStateException("totemic.servers needs either totemic.token-file or totemic.token");
+        }
+        final ClientBuilder builder = apply(
+                        "servers", properties.servers().toArray(String[]::new), TotemicClient::builder)
+                .orElseThrow();
+        apply("token-file", properties.tokenFile(), file -> builder.tokenFile(Path.of(file)));
+        apply("token", properties.token(), builder::token);
+        apply("ca-file", properties.caFile(), file -> builder.caFile(Path.of(file)));
+        apply("timeout", properties.timeout(), builder::timeout);
+        return builder.connect();
+    }
+
+    private static <T> Optional<ClientBuilder> apply(
+            final String property, final T value, final Function<T, ClientBuilder> setter) {
+        try {
+            return Optional.ofNullable(value).map(setter);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalStateException("totemic." + property + ": " + e.getMessage(), e);
+        }
+    }
+}
