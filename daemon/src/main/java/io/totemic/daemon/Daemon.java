@@ -16,6 +16,7 @@ import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.JavaProcess;
 import io.totemic.daemon.recorder.BlackboxCommand;
+import io.totemic.daemon.shell.LockCommand;
 import io.totemic.daemon.state.DataCommand;
 import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
@@ -53,6 +54,7 @@ public final class Daemon implements Runnable {
             "status",
             "state",
             "data",
+            "lock",
             "keygen",
             "rekey",
             "supervise",
@@ -87,6 +89,7 @@ public final class Daemon implements Runnable {
             case "status" -> new StatusCommand();
             case "state" -> new StateCommand();
             case "data" -> new DataCommand();
+            case "lock" -> new LockCommand();
             case "keygen" -> new KeygenCommand();
             case "rekey" -> new RekeyCommand();
             case "supervise" -> new SuperviseCommand();
@@ -169,8 +172,9 @@ public final class Daemon implements Runnable {
         }
         final CommandLine commandLine = new CommandLine(new Daemon());
         add(commandLine, name);
-        // The arguments of a supervised command are its own: a file must not replace @file in them.
-        return withFailures(commandLine).setExpandAtFiles(!name.equals("supervise"));
+        // A file must not replace @file in a key, a value or the arguments of another command.
+        return withFailures(commandLine)
+                .setExpandAtFiles(!List.of("supervise", "lock", "data").contains(name));
     }
 
     private static void add(final CommandLine commandLine, final String name) {

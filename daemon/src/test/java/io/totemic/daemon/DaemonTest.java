@@ -27,6 +27,7 @@ class DaemonTest {
                         "status",
                         "state",
                         "data",
+                        "lock",
                         "keygen",
                         "rekey",
                         "supervise",

@@ -21,7 +21,11 @@ public final class LoneNode {
     private LoneNode() {}
 
     public static ClusterConfig config(final Path stateDirectory, final int udpPort) throws ConfigException {
-        return ClusterConfig.fromText("""
+        return ClusterConfig.fromText(text(stateDirectory, udpPort));
+    }
+
+    public static String text(final Path stateDirectory, final int udpPort) {
+        return """
                 totem {
                     version: 2
                     cluster_name: %s
@@ -40,7 +44,7 @@ public final class LoneNode {
                         ring0_addr: 127.0.0.1
                     }
                 }
-                """.formatted(CLUSTER, udpPort, stateDirectory));
+                """.formatted(CLUSTER, udpPort, stateDirectory);
     }
 
     public static int freeUdpPort() throws IOException {

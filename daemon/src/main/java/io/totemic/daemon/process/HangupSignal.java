@@ -21,6 +21,11 @@ public final class HangupSignal {
      *     by nohup
      */
     public static boolean watch(final Runnable onSignal) {
+        return watch("HUP", onSignal);
+    }
+
+    /** The same for the signal of this name, such as TERM. */
+    public static boolean watch(final String name, final Runnable onSignal) {
         try {
             // By reflection, because the compiler has a warning for each use of these classes that cannot be switched
             // off.
@@ -32,7 +37,7 @@ public final class HangupSignal {
                         return null;
                     });
             final Object before = signal.getMethod("handle", signal, handler)
-                    .invoke(null, signal.getConstructor(String.class).newInstance("HUP"), ours);
+                    .invoke(null, signal.getConstructor(String.class).newInstance(name), ours);
             return before != handler.getField("SIG_IGN").get(null);
         } catch (final ReflectiveOperationException unavailable) {
             return false;

@@ -6,6 +6,7 @@ package io.totemic.daemon.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.shell.EntryCommand;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Backup;
 import java.io.IOException;
@@ -34,9 +35,22 @@ import picocli.CommandLine.Parameters;
         name = "data",
         mixinStandardHelpOptions = true,
         scope = CommandLine.ScopeType.INHERIT,
-        description = "Show maps, locks and leaders; back up, restore or recover replicated state.",
+        subcommands = {
+            EntryCommand.Get.class,
+            EntryCommand.Put.class,
+            EntryCommand.Remove.class,
+            EntryCommand.Watch.class,
+            EntryCommand.Destroy.class
+        },
+        description = "Show maps, locks and leaders; change entries; back up, restore or recover replicated state.",
         exitCodeListHeading = "%nExit status:%n",
-        exitCodeList = {"0:done", "1:failed or refused", "2:an option is wrong"})
+        exitCodeList = {
+            "0:done",
+            "1:failed or refused",
+            "2:an option is wrong",
+            "3:get or remove has found no entry",
+            "4:the change may or may not have been made"
+        })
 public final class DataCommand {
 
     private interface Work {

@@ -13,30 +13,31 @@ import java.util.List;
  * The processes of the command and its probe: all descendants of this process, except the guard. Processes that leave
  * their group or session, or whose parent ends, remain in it.
  */
-final class ProcessTree {
+public final class ProcessTree {
 
-    private final Guard guard;
+    private final Process guard;
 
     /** Started by the JVM, which fetches their exit status itself. */
     private final List<Process> started = new ArrayList<>();
 
-    ProcessTree(final Guard guard) {
+    public ProcessTree(final Process guard) {
         this.guard = guard;
         Orphans.adopt();
     }
 
     /** Starts a process in a group and session of its own, which the guard knows before {@code command} runs. */
-    Process startGuarded(final ProcessBuilder builder, final List<String> command) throws IOException {
+    Process startGuarded(final Guard by, final ProcessBuilder builder, final List<String> command) throws IOException {
         final Process process = start(builder, "read -r go && exec \"$@\" </dev/null", command);
-        guard.protect(process.pid());
+        by.protect(process.pid());
         process.getOutputStream().write('\n');
         process.getOutputStream().close();
         return process;
     }
 
     /** Starts a process that runs a script of sh. */
-    Process start(final ProcessBuilder builder, final String script, final List<String> arguments) throws IOException {
-        final List<String> line = new ArrayList<>(List.of("setsid", "sh", "-c", script, "totemic-supervise"));
+    public Process start(final ProcessBuilder builder, final String script, final List<String> arguments)
+            throws IOException {
+        final List<String> line = new ArrayList<>(List.of("setsid", "sh", "-c", script, "totemic"));
         line.addAll(arguments);
         final Process process = builder.command(line).start();
         started.add(process);
@@ -44,11 +45,11 @@ final class ProcessTree {
     }
 
     /** The processes that have not ended. Removes those that have from the process table. */
-    List<ProcessHandle> living() {
+    public List<ProcessHandle> living() {
         started.removeIf(process -> !process.isAlive());
         return ProcessHandle.current()
                 .descendants()
-                .filter(handle -> handle.pid() != guard.process().pid())
+                .filter(handle -> handle.pid() != guard.pid())
                 .filter(handle -> isStarted(handle) || !Orphans.reap(handle.pid()))
                 .toList();
     }
@@ -58,12 +59,12 @@ final class ProcessTree {
     }
 
     /** Sends SIGTERM to all. */
-    void warn() {
+    public void warn() {
         living().forEach(ProcessHandle::destroy);
     }
 
     /** Sends SIGKILL to all. */
-    void kill() {
+    public void kill() {
         living().forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -102,7 +102,7 @@ final class Supervisor {
         if (settings.heartbeatNs() > 0) {
             heartbeats = HeartbeatPipe.open(directory, () -> news.add(() -> core.onHeartbeat(nowNs())));
         }
-        tree = new ProcessTree(guard);
+        tree = new ProcessTree(guard.process());
         try {
             advance();
             while (status == null) {
@@ -180,7 +180,7 @@ final class Supervisor {
         if (heartbeats != null) {
             builder.environment().put(HeartbeatPipe.VARIABLE, heartbeats.toString());
         }
-        final Process started = tree.startGuarded(builder, command);
+        final Process started = tree.startGuarded(guard, builder, command);
         run = started;
         hasRunEnded = false;
         lookAtNs = nowNs() + RUNNING_LOOK_NS;

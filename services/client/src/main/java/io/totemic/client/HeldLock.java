@@ -5,6 +5,7 @@
 package io.totemic.client;
 
 import io.totemic.replicated.Place;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -49,6 +50,11 @@ public final class HeldLock implements AutoCloseable {
      */
     public boolean isHeld() {
         return lock.isHeld();
+    }
+
+    /** For how long from before this call the lock is certainly held, even if its lease is not renewed. */
+    public Duration remaining() {
+        return lock.remaining();
     }
 
     /** Completes when the lease has run out for the first time, or the lock is lost: stop whatever it protects. */

@@ -104,6 +104,10 @@ final class LeasedLock implements LockGrant {
         return !isLost && !isReleased.get() && loop.nowNs() - endNs < 0;
     }
 
+    Duration remaining() {
+        return Duration.ofNanos(isHeld() ? Math.max(0, untilNs - loop.nowNs()) : 0);
+    }
+
     @Override
     public int grant() {
         return grant;

@@ -1,0 +1,252 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.shell;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.totemic.PayloadCodec;
+import io.totemic.PayloadType;
+import io.totemic.UnreadableMessageException;
+import io.totemic.calls.Deadline;
+import io.totemic.client.ClientBuilder;
+import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.Limits;
+import io.totemic.daemon.process.DurationConverter;
+import io.totemic.daemon.process.ExitStatus;
+import io.totemic.map.Entry;
+import io.totemic.map.Lifetime;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.SharedMap;
+import io.totemic.payload.PlainPayloads;
+import io.totemic.protocol.Shown;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The commands of {@code totemic data} that use a map as a client. Keys are strings. */
+public abstract class EntryCommand implements Callable<Integer> {
+    private static final int ABSENT = 3;
+    private static final int UNKNOWN = 4;
+
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec specification;
+
+    @Mixin
+    private ServerOptions servers;
+
+    @Parameters(index = "0", paramLabel = "MAP")
+    private String name;
+
+    private EntryCommand() {}
+
+    /** Checks the arguments before anything is sent. A misspelled name must not create a map. */
+    ClientBuilder prepare(final ClientBuilder builder) throws IOException {
+        return builder.existingMapsOnly();
+    }
+
+    abstract int run(SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        try (TotemicClient client =
+                prepare(servers.builder(specification.commandLine())).connect()) {
+            final int status =
+                    run(client.map(name, PlainPayloads.codecOf(PayloadType.of(String.class)), PayloadCodec.BYTES));
+            return System.out.checkError() ? ExitStatus.FAILED : status;
+        } catch (final IllegalArgumentException wrong) {
+            return fail(ExitStatus.USAGE, wrong);
+        } catch (final IOException | IllegalStateException | UnreadableMessageException failure) {
+            return fail(ExitStatus.FAILED, failure);
+        } catch (final ExecutionException failure) {
+            return fail(is(failure, Reason.UNKNOWN) ? UNKNOWN : ExitStatus.FAILED, failure.getCause());
+        }
+    }
+
+    private static boolean is(final ExecutionException failure, final Reason reason) {
+        return failure.getCause() instanceof NotDoneException notDone && notDone.reason() == reason;
+    }
+
+    private int fail(final int status, final Throwable why) {
+        specification.commandLine().getErr().println("totemic data: " + Shown.text(String.valueOf(why.getMessage())));
+        return status;
+    }
+
+    /** Each call to a map ends within the timeout of the client. */
+    private static <T> T await(final CompletionStage<T> call) throws ExecutionException, InterruptedException {
+        return call.toCompletableFuture().get();
+    }
+
+    /** Prints in UTF-8 whatever the locale is, and exactly unless the text could control a terminal. */
+    private static void print(final String text) {
+        final String shown = isTerminal() ? text.lines().map(Shown::text).collect(Collectors.joining("\n")) : text;
+        System.out.writeBytes((shown + "\n").getBytes(StandardCharsets.UTF_8));
+        System.out.flush();
+    }
+
+    private static boolean isTerminal() {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("/dev/(pts/|tty|console).*");
+        } catch (final IOException unknown) {
+            return false;
+        }
+    }
+
+    @Command(name = "get", description = "Print the value of an entry: a string as it is, anything else as JSON.")
+    public static final class Get extends EntryCommand {
+        @Parameters(index = "1", paramLabel = "KEY")
+        private String key;
+
+        @Option(names = "--prefix", description = "All entries whose keys begin with KEY, as lines of JSON.")
+        private boolean isPrefix;
+
+        @Option(names = "--json", description = "Print a string as JSON too.")
+        private boolean isJson;
+
+        @Override
+        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+            if (isPrefix) {
+                new TreeMap<>(await(map.read()).startingWith(key))
+                        .forEach((each, entry) -> print(Values.lineOf(each, Optional.of(entry))));
+                return ExitStatus.OK;
+            }
+            final Optional<JsonNode> value = await(map.get(key)).map(entry -> Values.toJson(entry.value()));
+            value.ifPresent(json -> print(json.isTextual() && !isJson ? json.textValue() : json.toString()));
+            return value.isPresent() ? ExitStatus.OK : ABSENT;
+        }
+    }
+
+    @Command(name = "put", description = "Write an entry. Keepers create the map if it does not exist.")
+    public static final class Put extends EntryCommand {
+        @Parameters(index = "1", paramLabel = "KEY")
+        private String key;
+
+        @Parameters(index = "2", arity = "0..1", paramLabel = "VALUE", description = "By default standard input.")
+        private String value;
+
+        @Option(names = "--json", description = "The value is JSON, for a map of numbers, records or lists.")
+        private boolean isJson;
+
+        @Option(
+                names = "--ttl",
+                paramLabel = "TIME",
+                converter = DurationConverter.class,
+                description = "Remove the entry after this time, such as 30s or 5m.")
+        private Duration ttl;
+
+        private byte[] payload;
+        private Lifetime lifetime;
+
+        @Override
+        ClientBuilder prepare(final ClientBuilder builder) throws IOException {
+            lifetime = ttl == null ? Lifetime.FOREVER : Lifetime.ttl(ttl);
+            final String text = value == null ? readInput() : value;
+            payload = isJson ? Values.ofJson(text) : PlainPayloads.ofPrimitive(text);
+            return builder;
+        }
+
+        private static String readInput() throws IOException {
+            final byte[] bytes = System.in.readNBytes(Limits.BODY_BYTES_MAX);
+            if (System.in.read() >= 0) {
+                throw new IllegalArgumentException("standard input is too long for an entry");
+            }
+            try {
+                return StandardCharsets.UTF_8
+                        .newDecoder()
+                        .decode(ByteBuffer.wrap(bytes))
+                        .toString();
+            } catch (final CharacterCodingException e) {
+                throw new IllegalArgumentException("standard input must be UTF-8: pass other bytes through base64", e);
+            }
+        }
+
+        @Override
+        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+            await(map.put(key, payload, lifetime));
+            return ExitStatus.OK;
+        }
+    }
+
+    @Command(name = "remove", description = "Remove an entry.")
+    public static final class Remove extends EntryCommand {
+        @Parameters(index = "1", paramLabel = "KEY")
+        private String key;
+
+        @Override
+        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+            return await(map.remove(key)) ? ExitStatus.OK : ABSENT;
+        }
+    }
+
+    @Command(name = "watch", description = "Print an entry as a line of JSON, and again whenever it has changed.")
+    public static final class Watch extends EntryCommand {
+        private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+        @Parameters(index = "1", paramLabel = "KEY")
+        private String key;
+
+        @Option(names = "--prefix", description = "All entries whose keys begin with KEY, as lines of JSON.")
+        private boolean isPrefix;
+
+        @Override
+        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+            await(map.get(key));
+            final CompletableFuture<Void> readerGone = new CompletableFuture<>();
+            final BiConsumer<String, Optional<Entry<byte[]>>> show = (each, entry) -> {
+                print(Values.lineOf(each, entry));
+                if (System.out.checkError()) {
+                    readerGone.complete(null);
+                }
+            };
+            if (isPrefix) {
+                map.watchPrefix(key, show);
+            } else {
+                map.watch(key, entry -> show.accept(key, entry));
+            }
+            while (!Deadline.after(CHECK_INTERVAL).await(readerGone)) {
+                try {
+                    await(map.get(key));
+                } catch (final ExecutionException failure) {
+                    // A watch outlasts an outage, but not its map.
+                    if (is(failure, Reason.REFUSED)) {
+                        throw failure;
+                    }
+                }
+            }
+            return ExitStatus.FAILED;
+        }
+    }
+
+    @Command(name = "destroy", description = "Erase a map on all nodes.")
+    public static final class Destroy extends EntryCommand {
+        @Option(names = "--accept-data-loss", required = true, arity = "0", description = "All entries are lost.")
+        private boolean isAccepted;
+
+        @Override
+        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+            if (!isAccepted) {
+                throw new IllegalArgumentException("destroy needs --accept-data-loss");
+            }
+            await(map.destroy());
+            return ExitStatus.OK;
+        }
+    }
+}

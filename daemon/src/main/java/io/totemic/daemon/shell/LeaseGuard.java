@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.shell;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * A small process that kills the command when this one ends, or stands still beyond its lease. Deadlines are times of
+ * {@code /proc/uptime}, so that a pause before one is passed on cannot extend it.
+ */
+record LeaseGuard(Process process, Path directory, String mark) {
+
+    /**
+     * Starts the command. This notes the process group and then looks for the directory, and the guard removes the
+     * directory and then reads the note. So either the guard finds the command, or the command never starts.
+     */
+    static final String GATE = "echo $$ >\"$1/group\" && [ -d \"$1\" ] && shift && exec \"$@\"";
+
+    /** Processes that have left the group are found by the mark in their environment. */
+    private static final String SCRIPT = """
+            trap '' HUP INT QUIT TERM
+            exec 3<>"$1/group"
+            limit=()
+            while read -r "${limit[@]}" word number || { ended=$?; false; }; do
+                case $word in
+                    until) deadline=$number ;;
+                    *) kill -s "$word" -- "-$number" || kill -s "$word" "$number" ;;
+                esac
+                read -r now _ </proc/uptime
+                ((left = deadline - 10#${now/./}, left = left < 1 ? 1 : left))
+                limit=(-t "$((left / 100)).$((left / 10 % 10))$((left % 10))")
+            done
+            rm -rf "$1"
+            read -r group <&3 && kill -s KILL -- "-$group"
+            for _ in {1..100}; do
+                marked=$(printf '%s\\n' /proc/[0-9]*/environ | xargs grep -lsF "$2=")
+                [ -n "$marked" ] || break
+                for file in $marked; do kill -s KILL "${file//[^0-9]/}"; done
+            done
+            ((ended == 1))
+            """;
+
+    private static final Path UPTIME = Path.of("/proc/uptime");
+    private static final long TICK_MS = 10;
+    private static final long ENDED_WITHIN_S = 10;
+
+    /** Starts a guard that has no deadline yet. The command must have {@link #mark} as a variable. */
+    static LeaseGuard start() throws IOException {
+        final Path directory = Files.createTempDirectory("totemic-lock-");
+        final String mark = "UNDER_TOTEMIC_LOCK_" + UUID.randomUUID().toString().replace("-", "");
+        // In a session of its own, so that Ctrl-Z does not reach it.
+        final ProcessBuilder builder = new ProcessBuilder(
+                        "setsid", "bash", "-c", SCRIPT, "totemic-guard", directory.toString(), mark)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        // Variables such as TMOUT and SHELLOPTS would change what the script does.
+        builder.environment().keySet().retainAll(Set.of("PATH"));
+        return new LeaseGuard(builder.start(), directory, mark);
+    }
+
+    /** Moves the deadline to {@code grace} after the end of the lease. Returns false if that is too late. */
+    boolean renew(final Supplier<Duration> lease, final Duration grace) throws IOException {
+        final long now =
+                Long.parseLong(Files.readString(UPTIME).split(" ", 2)[0].replace(".", ""));
+        final Duration left = lease.get();
+        return !left.isZero() && say("until " + (now + left.plus(grace).toMillis() / TICK_MS));
+    }
+
+    /** Has a signal sent to a process group, which Java cannot do. */
+    void signal(final String name, final long group) {
+        say(name + " " + group);
+    }
+
+    private boolean say(final String line) {
+        try {
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+            process.getOutputStream().flush();
+            return true;
+        } catch (final IOException ended) {
+            return false;
+        }
+    }
+
+    /** Kills what is left of the command. Returns false if the guard has acted or ended before. */
+    boolean end() throws InterruptedException {
+        try {
+            process.getOutputStream().close();
+        } catch (final IOException ended) {
+            return false;
+        }
+        return process.waitFor(ENDED_WITHIN_S, TimeUnit.SECONDS) && process.exitValue() == 0;
+    }
+}

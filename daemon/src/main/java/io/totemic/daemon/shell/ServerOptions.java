@@ -1,0 +1,89 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.shell;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
+import io.totemic.client.ClientBuilder;
+import io.totemic.client.TotemicClient;
+import io.totemic.daemon.process.DurationConverter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** The options with which a command becomes a client. Their variables are those that the Spring starter reads. */
+final class ServerOptions {
+    @Option(
+            names = {"--servers", "--node"},
+            paramLabel = "URLS",
+            defaultValue = "${env:TOTEMIC_SERVERS:-127.0.0.1:7626}",
+            description = "https://HOST:PORT of nodes, with commas; by default $TOTEMIC_SERVERS, else 127.0.0.1:7626.")
+    private String servers;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            defaultValue = "${env:TOTEMIC_TOKEN_FILE}",
+            description = "The token for clients; by default $TOTEMIC_TOKEN_FILE.")
+    private Path tokenFile;
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            defaultValue = "${env:TOTEMIC_CA_FILE}",
+            description = "Certificates to trust; by default $TOTEMIC_CA_FILE, else those of Java.")
+    private Path authorities;
+
+    @Option(
+            names = "--server-timeout",
+            paramLabel = "TIME",
+            defaultValue = "30s",
+            converter = DurationConverter.class,
+            description = "How long to try while no server serves; by default ${DEFAULT-VALUE}.")
+    private Duration timeout;
+
+    /** Throws {@code IllegalArgumentException} if an argument of the command cannot be used. */
+    ClientBuilder builder(final CommandLine command) {
+        // Otherwise the same name would mean one lock under cron and another one in a terminal.
+        if (command.getParseResult().originalArgs().stream().anyMatch(word -> word.contains("\uFFFD"))) {
+            throw new IllegalArgumentException("an argument is not text in this locale: set LC_ALL=C.UTF-8");
+        }
+        if (tokenFile == null) {
+            throw new IllegalArgumentException("give --token-file, with a token from the nodes' --client-token-file");
+        }
+        logWarnings();
+        final String[] urls = Stream.of(servers.split(","))
+                .map(server -> server.contains("://") ? server : "http://" + server.strip())
+                .toArray(String[]::new);
+        final ClientBuilder builder =
+                TotemicClient.builder(urls).tokenFile(tokenFile).timeout(timeout);
+        return authorities == null ? builder : builder.caFile(authorities);
+    }
+
+    /** By default Logback writes everything to standard output, which belongs to the script. */
+    private static void logWarnings() {
+        final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.reset();
+        final PatternLayoutEncoder lines = new PatternLayoutEncoder();
+        lines.setContext(context);
+        lines.setPattern("totemic: %msg%n");
+        lines.start();
+        final ConsoleAppender<ILoggingEvent> errors = new ConsoleAppender<>();
+        errors.setContext(context);
+        errors.setTarget("System.err");
+        errors.setEncoder(lines);
+        errors.start();
+        final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.WARN);
+        root.addAppender(errors);
+    }
+}

@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("full")
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class EntryCommandTest {
+    private static Shell shell;
+
+    @BeforeAll
+    static void startKeeper(@TempDir final Path directory) throws Exception {
+        shell = new Shell(directory);
+    }
+
+    @AfterAll
+    static void stopKeeper() {
+        shell.close();
+    }
+
+    record Order(String item, int count) {}
+
+    @Test
+    void shouldShareTextWithJavaInAnyLocale() throws Exception {
+        final String text = "gr\u00fc\u00df\ndich";
+        assertThat(Shell.finish(shell.start("data put texts a"), text)).isEqualTo(new Shell.Result(0, "", ""));
+        assertThat(shell.client.map("texts", String.class, String.class).asMap())
+                .containsEntry("a", text);
+        assertThat(shell.run("data get texts a").output()).isEqualTo(text + "\n");
+        assertThat(shell.run("data remove texts a").status()).isZero();
+        assertThat(shell.run("data get texts a")).isEqualTo(new Shell.Result(3, "", ""));
+    }
+
+    @Test
+    void shouldShareJsonWithJava() throws Exception {
+        final Map<String, Order> orders =
+                shell.client.map("orders", String.class, Order.class).asMap();
+        shell.run("data put --json orders old", "{\"count\": 2, \"item\": \"tea\"}");
+        assertThat(orders).containsEntry("old", new Order("tea", 2));
+        orders.put("new/1", new Order("jam", 1));
+        assertThat(shell.run("data get --prefix orders new/").output())
+                .hasLineCount(1)
+                .startsWith("{\"key\":\"new/1\",\"value\":{\"item\":\"jam\",\"count\":1}");
+    }
+
+    @Test
+    void shouldWatchUntilTheMapIsDestroyed() throws Exception {
+        shell.client.map("hosts", String.class, Long.class).asMap().put("web/1", 1L);
+        final Process watch = shell.start("data watch --prefix hosts web/");
+        final BufferedReader lines = watch.inputReader(UTF_8);
+        assertThat(lines.readLine()).startsWith("{\"key\":\"web/1\",\"value\":1,");
+        shell.run("data put --json --ttl 3s hosts web/2 -2");
+        assertThat(lines.readLine()).startsWith("{\"key\":\"web/2\",\"value\":-2,");
+        assertThat(lines.readLine()).isEqualTo("{\"key\":\"web/2\",\"value\":null}");
+        assertThat(shell.run("data destroy --accept-data-loss hosts")).isEqualTo(new Shell.Result(0, "", ""));
+        assertThat(watch.waitFor()).isEqualTo(1);
+        assertThat(shell.run("data get hosts web/1").errors()).contains("does not exist");
+    }
+}
