@@ -86,8 +86,12 @@ public abstract class EntryCommand implements Callable<Integer> {
     }
 
     private int fail(final int status, final Throwable why) {
-        specification.commandLine().getErr().println("totemic data: " + Shown.text(String.valueOf(why.getMessage())));
+        tell(why);
         return status;
+    }
+
+    private void tell(final Throwable why) {
+        specification.commandLine().getErr().println("totemic data: " + Shown.text(String.valueOf(why.getMessage())));
     }
 
     /** Each call to a map ends within the timeout of the client. */
@@ -229,6 +233,7 @@ public abstract class EntryCommand implements Callable<Integer> {
                     if (is(failure, Reason.REFUSED)) {
                         throw failure;
                     }
+                    super.tell(failure.getCause());
                 }
             }
             return ExitStatus.FAILED;

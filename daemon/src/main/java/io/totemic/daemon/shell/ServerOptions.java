@@ -6,10 +6,6 @@ package io.totemic.daemon.shell;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.ConsoleAppender;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
@@ -60,30 +56,13 @@ final class ServerOptions {
         if (tokenFile == null) {
             throw new IllegalArgumentException("give --token-file, with a token from the nodes' --client-token-file");
         }
-        logWarnings();
+        // The output belongs to the script, and cron would mail each warning. A failure has its own message.
+        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
         final String[] urls = Stream.of(servers.split(","))
                 .map(server -> server.contains("://") ? server : "http://" + server.strip())
                 .toArray(String[]::new);
         final ClientBuilder builder =
                 TotemicClient.builder(urls).tokenFile(tokenFile).timeout(timeout);
         return authorities == null ? builder : builder.caFile(authorities);
-    }
-
-    /** By default Logback writes everything to standard output, which belongs to the script. */
-    private static void logWarnings() {
-        final LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        context.reset();
-        final PatternLayoutEncoder lines = new PatternLayoutEncoder();
-        lines.setContext(context);
-        lines.setPattern("totemic: %msg%n");
-        lines.start();
-        final ConsoleAppender<ILoggingEvent> errors = new ConsoleAppender<>();
-        errors.setContext(context);
-        errors.setTarget("System.err");
-        errors.setEncoder(lines);
-        errors.start();
-        final Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.WARN);
-        root.addAppender(errors);
     }
 }
