@@ -5,6 +5,7 @@
 package io.totemic.systemtests;
 
 import io.totemic.systemtests.budget.BudgetScenario;
+import io.totemic.systemtests.clients.ClientsScenario;
 import io.totemic.systemtests.clients.GreedyClientsScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
             BackupScenario.class,
             BlackoutScenario.class,
             BudgetScenario.class,
+            ClientsScenario.class,
             ClockStepScenario.class,
             DisksScenario.class,
             DnsScenario.class,

@@ -21,6 +21,7 @@ final class SlowScenariosTest {
             strings = {
                 "backup",
                 "budget",
+                "clients --seconds 90 --flood-seconds 15",
                 "clock-step",
                 "dns",
                 "first-message --tries 50 --long-tries 2",

@@ -1,0 +1,200 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.clients;
+
+import io.totemic.client.wire.Limits;
+import io.totemic.systemtests.harness.Commands;
+import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.Ring;
+import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.Scenario;
+import io.totemic.systemtests.harness.ScenarioFailure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Clients come and go on three keepers, and then greedy ones join them. The ring must not notice either. */
+@Command(name = "clients", description = "Clients come and go over TLS on three keepers, and then some flood them.")
+public final class ClientsScenario extends Scenario {
+    private static final int PERIODS = 6;
+    private static final int GREEDY_CLIENTS = 16;
+    private static final int FIRST_PROCESS = 101;
+    private static final double GROWTH_MAX_MIB = 8;
+    private static final Pattern HEAP_TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
+
+    @Mixin
+    private RingOptions options;
+
+    @Option(names = "--clients", defaultValue = "200", description = "Clients at a time; by default ${DEFAULT-VALUE}.")
+    private int clients;
+
+    @Option(
+            names = "--processes",
+            defaultValue = "4",
+            description = "JVMs that they share; by default ${DEFAULT-VALUE}.")
+    private int processes;
+
+    @Option(
+            names = "--seconds",
+            defaultValue = "300",
+            description = "How long they come and go; by default ${DEFAULT-VALUE}.")
+    private int seconds;
+
+    @Option(
+            names = "--flood-seconds",
+            defaultValue = "30",
+            description = "How long the flood lasts; by default ${DEFAULT-VALUE}.")
+    private int floodSeconds;
+
+    private final List<NodeProcess> lives = new ArrayList<>();
+
+    @Override
+    protected String title() {
+        return clients + " clients in " + processes + " JVMs come and go on three keepers for " + seconds + " s";
+    }
+
+    @Override
+    protected void run() throws Exception {
+        ScenarioFailure.unless(
+                processes > 0 && clients > 0 && clients % processes == 0,
+                "--clients must be a multiple of --processes");
+        try (KeeperRing ring = new KeeperRing(options)) {
+            Credentials.create(ring.directory());
+            ring.nodes().forEach(ring::startNode);
+            ring.awaitRing();
+            try {
+                start(ring, "COUNT").await("PRESENT", 0);
+                lives.remove(0).kill();
+                comeAndGo(ring);
+                flood(ring);
+            } finally {
+                lives.forEach(NodeProcess::beginToKill);
+            }
+            claimNothingLeft(ring);
+            final Collection<Holding> holdings = Holding.of(reported("HELD"));
+            final List<Holding> wrong = Holding.violations(holdings);
+            report().claim(
+                            holdings.size() >= clients && wrong.isEmpty(),
+                            "%d grants had no overlap, and growing tokens%s",
+                            holdings.size(),
+                            firstOf(wrong));
+            report().claim(
+                            ring.exceptions().isEmpty(),
+                            "no keeper has logged an exception%s",
+                            firstOf(ring.exceptions()));
+        }
+    }
+
+    private static String firstOf(final List<?> faults) {
+        return faults.isEmpty() ? "" : ", but for " + faults.size() + " such as " + faults.get(0);
+    }
+
+    private NodeProcess start(final Ring ring, final String order) {
+        // The clients would have hosts of their own, so their compilers shall not take the keepers' processors.
+        final List<String> command = Commands.java("-XX:TieredStopAtLevel=1", Visitors.class.getName());
+        command.addAll(KeeperRing.servers(options));
+        final NodeProcess process = new NodeProcess(FIRST_PROCESS + lives.size(), command, ring.directory());
+        lives.add(process);
+        process.send(order);
+        return process;
+    }
+
+    private List<NodeProcess.Line> reported(final String word) {
+        return lives.stream()
+                .flatMap(process -> process.reported(word).stream())
+                .toList();
+    }
+
+    /** Each period but the first begins with the death of a process, whose clients say no goodbye. */
+    private void comeAndGo(final Ring ring) throws InterruptedException {
+        final long formations = ring.formations();
+        final int share = clients / processes;
+        for (int process = 0; process < processes; process++) {
+            start(ring, "VISIT " + share).await("CAME", share - 1);
+        }
+        final double[] heapsMib = new double[PERIODS];
+        for (int period = 0; period < PERIODS; period++) {
+            if (period > 0) {
+                lives.get(lives.size() - 1).kill();
+                start(ring, "VISIT " + share);
+            }
+            Thread.sleep(TimeUnit.SECONDS.toMillis(seconds) / PERIODS);
+            for (final NodeProcess keeper : ring.processes()) {
+                heapsMib[period] = Math.max(heapsMib[period], liveHeapMib(keeper));
+            }
+            report().say(
+                            "%d sessions so far; the largest live heap of a keeper is %.1f MiB",
+                            reported("CAME").size(), heapsMib[period]);
+        }
+        claimSameRing(ring, formations);
+        final List<String> failures = reported("FAILED").stream()
+                .map(line -> String.join(" ", line.fields()))
+                .toList();
+        report().claim(failures.isEmpty(), "no call has failed%s", firstOf(failures));
+        final double growthMib = heapsMib[PERIODS - 1] - heapsMib[1];
+        report().claim(
+                        growthMib <= GROWTH_MAX_MIB,
+                        "the heap has grown by %.1f MiB after the first third, at most %.0f",
+                        growthMib,
+                        GROWTH_MAX_MIB);
+    }
+
+    private void flood(final Ring ring) throws InterruptedException {
+        final long formations = ring.formations();
+        final NodeProcess greedy = start(ring, "FLOOD " + GREEDY_CLIENTS);
+        greedy.await("WROTE", 0);
+        final int before = Holding.of(reported("HELD")).size();
+        TimeUnit.SECONDS.sleep(floodSeconds);
+        final int grants = Holding.of(reported("HELD")).size() - before;
+        greedy.kill();
+        report().say(
+                        "%d greedy clients have made %d large writes; %d were not done",
+                        GREEDY_CLIENTS, greedy.count("WROTE"), greedy.count("REFUSED"));
+        report().claim(grants >= floodSeconds, "the others got %d locks meanwhile, at least one a second", grants);
+        // A member that was lost at the end of the flood shows only in the next ring.
+        Thread.sleep(Limits.WAIT_MAX.toMillis());
+        claimSameRing(ring, formations);
+    }
+
+    private void claimSameRing(final Ring ring, final long formations) {
+        final long more = ring.formations() - formations;
+        report().claim(
+                        more == 0 && ring.processes().stream().allMatch(NodeProcess::isAlive),
+                        "all keepers run, and have installed %d new rings",
+                        more);
+    }
+
+    private void claimNothingLeft(final Ring ring) throws InterruptedException {
+        Thread.sleep(Limits.SESSION_TIMEOUT.plus(Limits.WAIT_MAX).toMillis());
+        final NodeProcess counter = start(ring, "COUNT");
+        try {
+            final long left = counter.await("PRESENT", 0).number(0);
+            report().claim(left == 0, "%d ephemeral entries have outlived their clients", left);
+        } finally {
+            counter.kill();
+        }
+    }
+
+    /** The histogram comes after a full collection. */
+    private static double liveHeapMib(final NodeProcess keeper) throws InterruptedException {
+        final String histogram = Commands.run(
+                        List.of(
+                                System.getProperty("java.home") + "/bin/jcmd",
+                                String.valueOf(keeper.pid()),
+                                "GC.class_histogram"),
+                        Path.of("."))
+                .text();
+        final Matcher total = HEAP_TOTAL.matcher(histogram);
+        ScenarioFailure.unless(total.find(), "jcmd has not measured node " + keeper.node() + ": " + histogram);
+        return Double.parseDouble(total.group(1)) / (1 << 20);
+    }
+}

@@ -1,0 +1,51 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.systemtests.clients;
+
+import io.totemic.systemtests.harness.Commands;
+import io.totemic.systemtests.harness.Hosts;
+import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.Ring;
+import io.totemic.systemtests.harness.RingOptions;
+import java.util.List;
+
+/** Three daemons that keep, on an encrypted ring. They serve clients over TLS, with the {@link Credentials}. */
+public final class KeeperRing extends Ring {
+    private static final int NODES = 3;
+
+    public KeeperRing(final RingOptions options) {
+        super(
+                options,
+                Hosts.LOOPBACK,
+                NODES,
+                options.encrypted()
+                        .configuration(Hosts.LOOPBACK, NODES, List.of("token: 3000"))
+                        .with("totemic", "keep: yes", "silence: 900"));
+    }
+
+    @Override
+    public NodeProcess startNode(final int node) {
+        return startMember(
+                node,
+                List.of(),
+                Commands.totemic("node"),
+                List.of(
+                        "--https=" + address(options(), node),
+                        "--https-certificate=" + Credentials.CERTIFICATE,
+                        "--https-key=" + Credentials.KEY,
+                        "--client-token-file=" + Credentials.TOKEN));
+    }
+
+    /** The URLs for clients. */
+    public static List<String> servers(final RingOptions options) {
+        return nodes(NODES).stream()
+                .map(node -> "https://" + address(options, node))
+                .toList();
+    }
+
+    private static String address(final RingOptions options, final int node) {
+        return "127.0.0.1:" + options.httpPort(NODES + node);
+    }
+}
