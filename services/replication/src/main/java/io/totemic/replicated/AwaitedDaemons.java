@@ -54,6 +54,12 @@ final class AwaitedDaemons<S, C, R> {
         isLooking = !awaited.isEmpty();
     }
 
+    /** A daemon that has left may return with another setting. */
+    void retain(final NodeSet awaited) {
+        keepers = keepers.and(awaited);
+        voters = voters.and(awaited);
+    }
+
     void look() {
         node.groups()
                 .thenAccept(groups -> self.tell(new ReplicaSignal.DaemonsFound<>(

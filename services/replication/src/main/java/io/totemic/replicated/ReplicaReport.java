@@ -99,6 +99,9 @@ final class ReplicaReport {
     void updateReadiness() {
         final NodeSet awaited = core.awaitedOpeners();
         daemons.onAwaited(awaited);
+        if (core.isNew()) {
+            daemons.retain(awaited);
+        }
         final Optional<String> found = daemons.obstacleAmong(awaited);
         if (found.isPresent() && !found.equals(obstacle)) {
             REPLICA.warn("{}: refusing commands, {}", group, found.get());

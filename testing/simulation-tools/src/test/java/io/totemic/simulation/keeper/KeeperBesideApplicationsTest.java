@@ -353,7 +353,12 @@ final class KeeperBesideApplicationsTest {
                 .hasStackTraceContaining("node 3 only votes. Set keep: yes");
         assertThat(kept.isReady(1)).isFalse();
 
-        Keeper.start(cluster.restart(3).totemic(3));
+        cluster.kill(3)
+                .runFor(SOON)
+                .start(3)
+                .runUntil(() -> kept.reason(1).matches("it is new(?!.*not joined).*"), A_WHILE);
+        assertThat(kept.reason(1)).doesNotContain("only votes");
+        Keeper.start(cluster.totemic(3));
         cluster.await(map.put("a", "b"), A_WHILE);
     }
 }
