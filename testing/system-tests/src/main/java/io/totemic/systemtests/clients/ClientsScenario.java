@@ -99,8 +99,9 @@ public final class ClientsScenario extends Scenario {
     }
 
     private NodeProcess start(final Ring ring, final String order) {
-        // The clients would have hosts of their own, so their compilers shall not take the keepers' processors.
-        final List<String> command = Commands.java("-XX:TieredStopAtLevel=1", Visitors.class.getName());
+        // The clients would have hosts of their own, so the keepers get the processors first.
+        final List<String> command = Commands.java(Visitors.class.getName());
+        command.add(0, "nice");
         command.addAll(KeeperRing.servers(options));
         final NodeProcess process = new NodeProcess(FIRST_PROCESS + lives.size(), command, ring.directory());
         lives.add(process);

@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /** A process of {@link ClientsScenario}. Each of its clients has its own session, connections and threads. */
 public final class Visitors {
     private static final int LOCKS = 16;
+    private static final int ARRIVAL_MS = 100;
     private static final int STAY_MAX_MS = 30_000;
     private static final int PAUSE_MAX_MS = 2_000;
     private static final int HOLD_MS = 20;
@@ -50,9 +51,11 @@ public final class Visitors {
         });
     }
 
-    private static void start(final int clients, final List<String> servers, final Visit visit) {
+    private static void start(final int clients, final List<String> servers, final Visit visit)
+            throws InterruptedException {
         for (int client = 0; client < clients; client++) {
             new DaemonThreads("visitor").newThread(() -> repeat(servers, visit)).start();
+            Thread.sleep(ARRIVAL_MS);
         }
     }
 
