@@ -11,7 +11,20 @@
   <artifactId>totemic-benchmarks</artifactId>
   <name>Totemic benchmarks</name>
   <description>Benchmarks: commands with a report.</description>
+
+  <!-- The libraries of jetcd ask for different versions of these. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>1.76.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.2.7.Final</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.5.0-jre</version></dependency>
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
+    <!-- Apache-2.0 -->
+    <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.6</version></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-system-tests</artifactId></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId></dependency>
@@ -45,6 +58,16 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <includeArtifactIds>totemic-system-tests,HdrHistogram,dnsjava,jgroups,jgroups-raft,jmh-core,jopt-simple,commons-math3,totemic-spring-boot-starter,spring-boot,spring-boot-autoconfigure,spring-aop,spring-beans,spring-context,spring-core,spring-expression,spring-jcl</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>jetcd</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>io.etcd,io.grpc,io.netty,io.vertx,io.perfmark,com.google,dev.failsafe</includeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

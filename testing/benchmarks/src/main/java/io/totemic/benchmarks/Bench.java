@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks;
 
+import io.totemic.benchmarks.clients.CompareClientsCommand;
 import io.totemic.benchmarks.compare.CompareCommand;
 import io.totemic.benchmarks.compare.CompareLinksCommand;
 import io.totemic.benchmarks.compare.CompareManyCommand;
@@ -43,6 +44,7 @@ public final class Bench implements CommandProvider {
         List.of(
                         new AllCommand(),
                         new CompareCommand(),
+                        new CompareClientsCommand(),
                         new CompareLinksCommand(),
                         new CompareManyCommand(),
                         new CompareMapsCommand(),
