@@ -47,10 +47,9 @@ public final class PlainPayloads {
         @Override
         public Object read(final Envelope envelope, final Class<?> declared) throws IOException {
             return envelope.primitive()
-                    .orElseThrow(
-                            () -> new IOException(
-                                    "a node has written it with serializer " + envelope.serializer()
-                                            + " of Pekko, which a client does not have. Share only types that are not in pekko.actor.serialization-bindings"));
+                    .orElseThrow(() -> new IOException("a node has written it with serializer " + envelope.serializer()
+                            + " of Pekko, which a client does not have. Share only types"
+                            + " that are not in pekko.actor.serialization-bindings"));
         }
 
         @Override

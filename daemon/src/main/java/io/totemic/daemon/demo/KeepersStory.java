@@ -93,7 +93,8 @@ final class KeepersStory {
         narrator.detail("    .tokenFile(Path.of(\"%s\")).connect()", clientToken);
         narrator.say("or from a shell:");
         narrator.detail(
-                "curl -H \"Authorization: Bearer $(cat %s)\" -d '{\"map\":\"greetings\",\"key\":\"hello\"}' %s/client/get",
+                "curl -H \"Authorization: Bearer $(cat %s)\" -d '{\"map\":\"greetings\",\"key\":\"hello\"}'"
+                        + " %s/client/get",
                 clientToken, servers.get(0));
         narrator.detail(
                 "./totemic data entries greetings --node %s --token-file %s",

@@ -100,7 +100,8 @@ public final class TotemicClient implements Coordinator {
     /**
      * Begins the settings of a client.
      *
-     * @param servers nodes of one cluster, such as {@code https://a:7627}; {@code http} is for the loopback address only
+     * @param servers nodes of one cluster, such as {@code https://a:7627}; {@code http} is for the loopback address
+     * only
      * @throws IllegalArgumentException if there is none, or one is no such URL
      */
     public static ClientBuilder builder(final String... servers) {
@@ -245,8 +246,8 @@ public final class TotemicClient implements Coordinator {
     }
 
     /**
-     * Closes the client. Pending calls to maps have a second to finish. Holders lose their locks at once, and have 5 s to
-     * unlock them; other locks pass on when the session runs out, 10 s after this call.
+     * Closes the client. Pending calls to maps have a second to finish. Holders lose their locks at once, and have 5 s
+     * to unlock them; other locks pass on when the session runs out, 10 s after this call.
      */
     public synchronized CompletionStage<Void> closeAsync() {
         if (!isClosed) {

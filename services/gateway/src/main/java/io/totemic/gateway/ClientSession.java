@@ -166,7 +166,9 @@ final class ClientSession {
         return !changes.isEmpty();
     }
 
-    /** Answers the calls that need not wait any longer. Each answer prolongs the session, since it may carry a lease. */
+    /**
+     * Answers the calls that need not wait any longer. Each answer prolongs the session, since it may carry a lease.
+     */
     void review(final boolean isServing, final boolean isLeaving, final long nowNs) {
         for (final Parked call : parked) {
             if (isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {

@@ -21,7 +21,9 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Cuts scans into pages, and keeps the state of a long scan so that all pages show one moment. Safe from any thread. */
+/**
+ * Cuts scans into pages, and keeps the state of a long scan so that all pages show one moment. Safe from any thread.
+ */
 final class Scans {
     private static final long PAGE_BYTES = 256 * 1024;
 

@@ -76,7 +76,8 @@ final class States {
             question.refuse(
                     Reason.FULL,
                     OPEN_MAX
-                            + " maps and elections are open on this node, and clients may add no more: destroy maps that are not needed");
+                            + " maps and elections are open on this node, and clients may add no more:"
+                            + " destroy maps that are not needed");
         }
         return !question.isAnswered();
     }

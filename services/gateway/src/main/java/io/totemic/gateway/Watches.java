@@ -14,7 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What the clients of this node watch, by map and key, so that a change wakes only those it concerns. Part of the actor. */
+/**
+ * What the clients of this node watch, by map and key, so that a change wakes only those it concerns. Part of the
+ * actor.
+ */
 final class Watches {
     private static final long BYTES_MAX = 8L * 1024 * 1024;
     private static final int WATCH_BYTES = 400;

@@ -110,8 +110,8 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     }
 
     /**
-     * A client that tries these nodes in this order, or all nodes if none is given. It can use locks, elections, and the
-     * maps that the test has opened on all nodes. It is closed after the test.
+     * A client that tries these nodes in this order, or all nodes if none is given. It can use locks, elections, and
+     * the maps that the test has opened on all nodes. It is closed after the test.
      */
     public synchronized TotemicClient client(final int... ids) {
         final List<Integer> servers = (ids.length == 0 ? IntStream.rangeClosed(1, size) : Arrays.stream(ids))

@@ -445,7 +445,9 @@ public final class SimulatedCluster {
         return services;
     }
 
-    /** Makes these nodes keepers, now and after each start. Open no maps or locks on them. Call it before any client. */
+    /**
+     * Makes these nodes keepers, now and after each start. Open no maps or locks on them. Call it before any client.
+     */
     public SimulatedCluster keepOn(final int... nodes) {
         final Consumer<NodeId> keep = node -> {
             if (nodes(nodes).contains(node)) {
