@@ -64,7 +64,7 @@ class RingWatchTest {
     void shouldLetHoldersContinueOnlyWhileNobodyElseCanBeGranted(
             final String name, final String events, final RingWatch.Standing expected) {
         final RingWatch<RingWatch.Signal> watch =
-                new RingWatch<>(node(), Duration.ofSeconds(1), timers(), signal -> signal);
+                new RingWatch<>(node(), Duration.ofSeconds(1), false, timers(), signal -> signal);
 
         for (final String event : events.split(" ")) {
             switch (event) {
