@@ -29,10 +29,6 @@ final class Following {
         hasOnlyKeepers = agreement.hasOnlyKeepers();
     }
 
-    boolean hasLeasedReads() {
-        return hasLeasedReads;
-    }
-
     boolean hasOnlyKeepers() {
         return hasOnlyKeepers;
     }

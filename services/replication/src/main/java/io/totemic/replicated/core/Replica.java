@@ -123,9 +123,9 @@ public final class Replica {
         return rounds.following().hasOnlyKeepers();
     }
 
-    /** Whether this is the replica of a keeper, and the applications of the last round were set to leased reads. */
+    /** Whether this is the replica of a keeper, and an application may be serving leased reads. */
     public boolean followsLeasedReads() {
-        return rounds.following().hasLeasedReads();
+        return rounds.following().awaitsLeases();
     }
 
     /** Whether the state is known to be durable, whatever this replica is set to. */
