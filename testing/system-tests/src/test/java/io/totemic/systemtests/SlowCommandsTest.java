@@ -38,6 +38,8 @@ final class SlowCommandsTest {
         final List<String> scenarios = SystemTests.commandLine().getSubcommands().entrySet().stream()
                 .filter(command -> command.getValue().getCommand() instanceof Scenario)
                 .map(Map.Entry::getKey)
+                // .ci/slow runs this one by the launcher, whose class archive its limit for a start assumes.
+                .filter(name -> !name.equals("restart"))
                 .toList();
 
         assertThat(commands().map(command -> command.split(" ", 2)[0])).hasSameElementsAs(scenarios);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All scenarios, with limits of time: on a machine with two cores and nothing else to do, about an hour. */
+/** All scenarios, with limits of time: on a machine with two cores and nothing else to do, an hour and a half. */
 @Tag("slow")
 final class SlowScenariosTest {
 
@@ -41,7 +41,6 @@ final class SlowScenariosTest {
                 "quorum",
                 "rekey",
                 "reload",
-                "restart",
                 "rolling --rounds 4",
                 "soak --rounds 5 --traces target/soak-traces",
                 "soak --rounds 2 --traces target/starved-traces --starve 1",
