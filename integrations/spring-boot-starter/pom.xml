@@ -16,7 +16,6 @@
   <properties>
     <module.name>io.totemic.spring</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-integration.version>6.5.3</spring-integration.version>
   </properties>
 

@@ -6,6 +6,7 @@ package io.totemic.daemon.shell;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
@@ -57,7 +58,9 @@ final class ServerOptions {
             throw new IllegalArgumentException("give --token-file, with a token from the nodes' --client-token-file");
         }
         // The output belongs to the script, and cron would mail each warning. A failure has its own message.
-        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+        ((LoggerContext) LoggerFactory.getILoggerFactory())
+                .getLogger(Logger.ROOT_LOGGER_NAME)
+                .setLevel(Level.OFF);
         final String[] urls = Stream.of(servers.split(","))
                 .map(server -> server.contains("://") ? server : "http://" + server.strip())
                 .toArray(String[]::new);
