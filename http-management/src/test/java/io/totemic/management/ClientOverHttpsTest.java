@@ -153,6 +153,10 @@ final class ClientOverHttpsTest {
                         .withClientTokenFile(site.directory.resolve("operators"))
                         .access()::check)
                 .hasMessageContaining("a token of their own");
+        assertThatThrownBy(TotemicClient.builder(site.url.replace("127.0.0.1", "localhost"))
+                        .token(ClientSite.TOKEN)
+                        .caFile(site.directory.resolve("ca"))::connect)
+                .hasMessageContaining("must have its name");
         site.client().token("another-token-for-clients").connect().close();
     }
 

@@ -13,47 +13,62 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Flow;
-import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 
-/** The real network of a client: the HTTP client of the JDK.  */
+/**
+ * The real network of a client, on blocking sockets. The HTTP client of Java 17 cannot be closed, so the connections of
+ * clients that are gone would fill the budget of their node.
+ */
 final class HttpTransport extends RealTimeTransport {
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final int IDLE_CONNECTIONS_MAX = 32;
 
-    /** A body that is sent at most once, whatever the JDK is told to repeat. */
-    private record Body(HttpRequest.BodyPublisher bytes, AtomicBoolean isTaken) implements HttpRequest.BodyPublisher {
-        @Override
-        public long contentLength() {
-            return bytes.contentLength();
+    /** One batch on its way. Whoever takes its connection decides whether that is closed or used again. */
+    private static final class Sending {
+        private HttpConnection connection;
+        private boolean isAborted;
+
+        synchronized HttpConnection use(final HttpConnection next) {
+            take().ifPresent(HttpConnection::close);
+            if (isAborted) {
+                next.close();
+            } else {
+                connection = next;
+            }
+            return next;
         }
 
-        @Override
-        public void subscribe(final Flow.Subscriber<? super ByteBuffer> subscriber) {
-            (isTaken.getAndSet(true) ? HttpRequest.BodyPublishers.noBody() : bytes).subscribe(subscriber);
+        synchronized Optional<HttpConnection> take() {
+            final Optional<HttpConnection> taken = Optional.ofNullable(connection);
+            connection = null;
+            return taken;
+        }
+
+        synchronized void abort() {
+            isAborted = true;
+            take().ifPresent(HttpConnection::close);
         }
     }
 
     private final List<String> servers;
-    private final List<URI> batches;
+    private final List<URI> urls;
+    private final SSLSocketFactory tls;
     private final Supplier<String> token;
 
-    /** One thread for each batch under way. With two cores, {@code sendAsync} would start one for each response. */
+    /** One thread for each batch under way.  */
     private final ExecutorService senders = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -62,20 +77,20 @@ final class HttpTransport extends RealTimeTransport {
             new SynchronousQueue<>(),
             new DaemonThreads("totemic-client-sender"));
 
-    /** Null once this is closed: Java 17 closes the connections of a client only when it collects that. */
-    private volatile HttpClient http;
+    /** The idle connections to each server, the one that was used last first. */
+    private final List<Deque<HttpConnection>> idle;
+
+    private volatile boolean isClosed;
 
     HttpTransport(final List<URI> urls, final Supplier<String> token, final Optional<SSLContext> tls) {
         this.token = token;
         servers = urls.stream().map(URI::toString).toList();
-        batches = urls.stream()
-                .map(url -> URI.create(url + "/client/batch?raw=true"))
+        this.urls = urls;
+        this.tls =
+                tls.map(SSLContext::getSocketFactory).orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+        idle = urls.stream()
+                .<Deque<HttpConnection>>map(url -> new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX))
                 .toList();
-
-        final HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run);
-        tls.ifPresent(builder::sslContext);
-        http = builder.build();
         // Jackson takes long to start, which must not count against the first server.
         WireJson.encodeCalls(List.of(new Call.OpenSession()));
     }
@@ -87,36 +102,59 @@ final class HttpTransport extends RealTimeTransport {
 
     @Override
     public Runnable send(final int server, final List<Call> calls, final Consumer<Response> onResponse) {
-        final Future<?> sending = senders.submit(() -> onResponse.accept(exchange(server, calls)));
-        return () -> sending.cancel(true);
+        final Sending sending = new Sending();
+        senders.execute(() -> onResponse.accept(exchange(server, calls, sending)));
+        return sending::abort;
     }
 
-    private Response exchange(final int server, final List<Call> calls) {
-        final HttpClient client = http;
-        if (client == null) {
-            return new Failed(Failure.DENIED, TotemicClient.CLOSED);
-        }
+    private Response exchange(final int server, final List<Call> calls, final Sending sending) {
         final byte[] json = WireJson.encodeCalls(calls);
         if (json.length > Limits.BODY_BYTES_MAX) {
             return new Failed(
                     Failure.DENIED,
                     "the call has " + json.length + " bytes as JSON, must have at most " + Limits.BODY_BYTES_MAX);
         }
-        final Body body = new Body(HttpRequest.BodyPublishers.ofByteArray(json), new AtomicBoolean());
+        boolean mayBeSent = false;
         try {
-            final HttpRequest request = HttpRequest.newBuilder(batches.get(server))
-                    .header("Authorization", "Bearer " + token.get())
-                    .header("Content-Type", "application/json")
-                    .POST(body)
-                    .build();
-            final HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            return response.statusCode() == HttpURLConnection.HTTP_OK
-                    ? new Answered(WireJson.decodeAnswers(response.body(), calls.size()))
-                    : refusalOf(response);
-        } catch (final IOException | InterruptedException | RuntimeException e) {
-            return body.isTaken.getAndSet(true)
-                    ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e)
-                    : unsent(e);
+            final HttpConnection connection = connect(server, sending);
+            mayBeSent = true;
+            final HttpReply reply = connection.post("/client/batch?raw=true", token.get(), json);
+            if (!reply.isLastOnConnection()) {
+                sending.take().ifPresent(free -> keep(server, free));
+            }
+            return reply.status() == HttpURLConnection.HTTP_OK
+                    ? new Answered(WireJson.decodeAnswers(reply.body(), calls.size()))
+                    : refusalOf(reply);
+        } catch (final IOException | RuntimeException e) {
+            // What has broken this connection has probably broken the others too.
+            closeAll(idle.get(server));
+            return mayBeSent ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e) : unsent(e);
+        } finally {
+            sending.abort();
+        }
+    }
+
+    private HttpConnection connect(final int server, final Sending sending) throws IOException {
+        final Deque<HttpConnection> open = idle.get(server);
+        for (HttpConnection next = open.poll(); next != null; next = open.poll()) {
+            if (sending.use(next).isUsable()) {
+                return next;
+            }
+        }
+        final HttpConnection fresh = sending.use(new HttpConnection(urls.get(server)));
+        fresh.connect(tls);
+        return fresh;
+    }
+
+    private void keep(final int server, final HttpConnection connection) {
+        if (!idle.get(server).offerFirst(connection) || isClosed) {
+            connection.close();
+        }
+    }
+
+    private static void closeAll(final Deque<HttpConnection> connections) {
+        for (HttpConnection next = connections.poll(); next != null; next = connections.poll()) {
+            next.close();
         }
     }
 
@@ -128,7 +166,7 @@ final class HttpTransport extends RealTimeTransport {
                         "its certificate must have its name, and come from an authority in the CA file of the client: "
                                 + cause.getMessage());
             }
-            if (cause instanceof UnresolvedAddressException) {
+            if (cause instanceof UnknownHostException) {
                 return new Failed(Failure.UNREACHABLE, "its name cannot be resolved");
             }
         }
@@ -137,8 +175,8 @@ final class HttpTransport extends RealTimeTransport {
                 : new Failed(Failure.BUSY, "the connection has failed: " + failure);
     }
 
-    private static Failed refusalOf(final HttpResponse<byte[]> response) {
-        final int status = response.statusCode();
+    private static Failed refusalOf(final HttpReply response) {
+        final int status = response.status();
         final Optional<String> detail = WireJson.detailOf(response.body());
         final String explanation =
                 "HTTP " + status + detail.map(text -> ": " + text).orElse("");
@@ -158,12 +196,7 @@ final class HttpTransport extends RealTimeTransport {
 
     @Override
     public void close() {
-        if (http instanceof AutoCloseable sinceJava21) {
-            final var unused = senders.submit(() -> {
-                sinceJava21.close();
-                return null;
-            });
-        }
-        http = null;
+        isClosed = true;
+        idle.forEach(HttpTransport::closeAll);
     }
 }

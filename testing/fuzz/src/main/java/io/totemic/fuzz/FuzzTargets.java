@@ -6,6 +6,7 @@ package io.totemic.fuzz;
 
 import io.totemic.aeron.AssemblerTarget;
 import io.totemic.aeron.DatagramTarget;
+import io.totemic.client.HttpReplyTarget;
 import io.totemic.config.KeyFileTarget;
 import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;
@@ -58,6 +59,7 @@ public final class FuzzTargets {
         targets.put("replica", ReplicaTarget::new);
         targets.put("budget", AnnouncementTarget::new);
         targets.put("client-calls", ClientCallsTarget::new);
+        targets.put("http-reply", HttpReplyTarget::new);
         targets.put("map-command", MapTargets::commands);
         targets.put("map-result", MapTargets::results);
         targets.put("map-state", MapTargets::states);

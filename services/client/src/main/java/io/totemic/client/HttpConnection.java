@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * One connection to a server, for one request at a time. Its methods block without a deadline of their own: the timer
+ * of the exchange ends them by {@link #close}, which is safe from any thread.
+ */
+final class HttpConnection implements AutoCloseable {
+    /** A node that needs room closes connections that were quiet for a second. */
+    private static final long TRUSTED_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    private final URI url;
+    private final Socket tcp = new Socket();
+    private InputStream in;
+    private OutputStream out;
+    private long usedAtNs;
+
+    HttpConnection(final URI url) {
+        this.url = url;
+    }
+
+    void connect(final SSLSocketFactory tls) throws IOException {
+        final boolean isSecure = url.getScheme().equals("https");
+        final int port = url.getPort() >= 0 ? url.getPort() : isSecure ? HTTPS_PORT : HTTP_PORT;
+        tcp.setTcpNoDelay(true);
+        tcp.connect(new InetSocketAddress(url.getHost(), port));
+        final Socket socket = isSecure ? secured(tls, port) : tcp;
+        in = new BufferedInputStream(socket.getInputStream());
+        out = new BufferedOutputStream(socket.getOutputStream());
+    }
+
+    private Socket secured(final SSLSocketFactory tls, final int port) throws IOException {
+        final SSLSocket socket = (SSLSocket) tls.createSocket(tcp, url.getHost(), port, true);
+        final SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
+    /** Whether the server still has this connection. A write on a closed one would end as unknown. */
+    boolean isUsable() {
+        if (System.nanoTime() - usedAtNs < TRUSTED_NS) {
+            return true;
+        }
+        try {
+            tcp.setSoTimeout(1);
+            try {
+                final int unused = in.read();
+                return false;
+            } catch (final SocketTimeoutException quiet) {
+                tcp.setSoTimeout(0);
+                return true;
+            }
+        } catch (final IOException broken) {
+            return false;
+        }
+    }
+
+    HttpReply post(final String path, final String token, final byte[] json) throws IOException {
+        final String head = "POST " + url.getRawPath() + path + " HTTP/1.1\r\nHost: " + url.getRawAuthority()
+                + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\nContent-Length: "
+                + json.length + "\r\n\r\n";
+        out.write(head.getBytes(StandardCharsets.UTF_8));
+        out.write(json);
+        out.flush();
+        final HttpReply reply = HttpReply.read(in);
+        usedAtNs = System.nanoTime();
+        return reply;
+    }
+
+    /** Says no goodbye in TLS, because that could block. */
+    @Override
+    public void close() {
+        try {
+            tcp.close();
+        } catch (final IOException e) {
+            Loop.LOG.debug("A connection to {} has not closed in order", url, e);
+        }
+    }
+}
