@@ -45,11 +45,14 @@ class LaterBuildsTest {
     private static final RingId RING = new RingId(NODE_1, 5);
     private static final Capabilities LATER = Capabilities.OWN.plus(40);
 
+    /** Those that need no appendix. */
+    private static final Capabilities IN_HEADER = Capabilities.OWN.and(new Capabilities(0xFFFF_FFFFL));
+
     static Stream<TotemMessage> extensible() {
         return Stream.of(
-                new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.OWN, 0),
-                new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.OWN, 0),
-                new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), Capabilities.OWN),
+                new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, IN_HEADER, 0),
+                new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, IN_HEADER, 0),
+                new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), IN_HEADER),
                 new MergeDetect(NODE_1, RING, new Hearing(BOTH, BOTH, null, false)),
                 new Nodelist(NODE_1, 3, 5, List.of(new Nodelist.Entry(NODE_2, "10.0.0.2", "")), ClusterId.NONE));
     }
@@ -80,7 +83,7 @@ class LaterBuildsTest {
 
     @Test
     void shouldReadTheEditionOfTheNodelistAfterTheCapabilities() {
-        for (final Capabilities capabilities : new Capabilities[] {Capabilities.OWN, LATER}) {
+        for (final Capabilities capabilities : new Capabilities[] {IN_HEADER, Capabilities.OWN, LATER}) {
             final Join join = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, capabilities, 0x0102_0304_0506_0708L);
 
             assertThat(Frames.decode(Frames.encode(join))).isEqualTo(join);
