@@ -24,9 +24,12 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Write;
 import io.totemic.map.core.Bytes;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -237,6 +240,61 @@ final class SimulatedClientsTest {
 
         assertThat(Stream.generate(map::read).limit(20).toList())
                 .allMatch(read -> await(read).size() == 2_000);
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldGetNoLockBesideABuildThatWouldNotWaitForItsLease(final SimulatedCluster given) {
+        start(given);
+        cluster.act(new Action.Build(NodeId.of(1), Capabilities.OWN.and(new Capabilities(0xFFFF_FFFFL))));
+        cluster.restart(1).awaitOneRing();
+        locks = Locks.open(cluster.totemic(1), ProxyLock.DEFAULT_TABLE);
+        final SimulatedClient client = cluster.client(2);
+        final var lock = client.totemic().acquire("a", Mode.EXCLUSIVE, null);
+
+        await(mapOf(client).put("a", "lasting"));
+        final var ephemeral =
+                mapOf(client).put("b", "x", Lifetime.EPHEMERAL).<Throwable>handle((version, failure) -> failure);
+        assertThat(await(ephemeral)).hasMessageContaining("REFUSED");
+        cluster.runFor(A_WHILE);
+        assertThat(lock).isNotDone();
+        // The client that cannot use the lock must not keep it from a node.
+        ((Locks.Held) await(successor())).close();
+
+        cluster.leave(1);
+        assertThat(await(lock).orElseThrow().isHeld()).isTrue();
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldLearnOfAChangeWhoseHeartbeatWasLost(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(2);
+        final HeldLock held = lock(client);
+        final List<String> told = new ArrayList<>();
+        mapOf(client).watch("a", entry -> told.add(entry.map(Entry::value).orElse("none")));
+        cluster.runFor(SOON);
+
+        client.cutOff();
+        await(ofNode.put("a", "missed"));
+        cluster.runFor(Duration.ofMillis(200));
+        client.heal();
+        cluster.runFor(A_WHILE);
+
+        assertThat(told).containsExactly("none", "missed");
+        assertThat(held.isHeld()).as("the session has lasted").isTrue();
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldOutwaitALeaseThatAllNodesHaveForgotten(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(2);
+        final HeldLock held = lock(client);
+
+        client.cutOff();
+        cluster.kill(1, 2, 3).start(1, 2, 3).awaitOneRing();
+        assertThat(held.isHeld()).isTrue();
+
+        assertThat(lock(cluster.client(3)).token()).isGreaterThan(held.token());
+        assertThat(held.isHeld()).isFalse();
     }
 
     private static void assertOnlyLastIsFull(final List<Answer> answers) {
