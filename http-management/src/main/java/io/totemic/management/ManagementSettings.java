@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.management.access.AccessSettings;
+import io.totemic.management.access.HttpsSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -50,6 +51,12 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
     /** These settings with HTTPS, or with the permission to change something. */
     public ManagementSettings withAccess(final AccessSettings wanted) {
         return new ManagementSettings(host, port, viewTimeout, wanted);
+    }
+
+    /** These settings with a second port, which serves the same routes over TLS. */
+    public ManagementSettings withHttps(final HttpsSettings https) {
+        return withAccess(new AccessSettings(
+                Optional.of(https), access.tokenFile(), access.isWritable(), access.clientTokenFile()));
     }
 
     /** These settings with a token, whose holders may read entries, take backups and make changes. */
