@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("virtual")
 final class TraceReaderTest {
 
-    /** A run in which nodes crash, rings change often, and node 1 delivers the same messages as others. */
-    private static final long SEED = 8;
+    /** A run in which nodes crash, and node 1 delivers the same messages as others and changes rings with them. */
+    private static final long SEED = 2;
 
     private static final String DELIVERED = " delivered ";
 
