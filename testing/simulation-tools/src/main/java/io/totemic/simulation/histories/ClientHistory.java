@@ -147,6 +147,7 @@ final class ClientHistory implements History {
                 .ifPresent(holder -> {
                     final int node = holder.client.node().orElseThrow().value();
                     count("faults: nodes of holders");
+                    holder.holdFor(CALM);
                     holder.client.cutOff();
                     switch (random.nextInt(4)) {
                         case 0 -> cluster.partition(cluster.all().minus(NodeId.of(node)));

@@ -33,6 +33,11 @@ final class ClientProcess {
     /** The timeout of a map, and the time in which a late answer is still awaited. */
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(40);
 
+    private static final int HOLD_MAX_MS = 2_000;
+
+    /** Longer than a session lasts, so that a lock is lost while it is in use. */
+    private static final int LONG_HOLD_MAX_MS = 14_000;
+
     record Holding(HeldLock lock, Mode mode, Duration until) {}
 
     final SimulatedClient client;
@@ -72,6 +77,11 @@ final class ClientProcess {
 
     Optional<Holding> holding() {
         return Optional.ofNullable(holding).filter(now -> now.lock.isHeld());
+    }
+
+    /** Keeps the current lock for so long, whatever becomes of it. */
+    void holdFor(final Duration time) {
+        holding = new Holding(holding.lock, holding.mode, cluster.now().plus(time));
     }
 
     boolean isIdle() {
@@ -118,7 +128,11 @@ final class ClientProcess {
             isRequesting = false;
             if (failure == null && granted.isPresent()) {
                 history.count("grants");
-                holding = new Holding(granted.get(), mode, cluster.now().plusMillis(random.nextInt(2_000)));
+                holding = new Holding(
+                        granted.get(),
+                        mode,
+                        cluster.now()
+                                .plusMillis(random.nextInt(random.nextInt(10) == 0 ? LONG_HOLD_MAX_MS : HOLD_MAX_MS)));
                 granted.get().whenLost().thenRun(() -> history.count("locks lost"));
             }
         });

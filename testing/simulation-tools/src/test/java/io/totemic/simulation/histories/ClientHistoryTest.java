@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("full")
+@Tag("virtual")
 final class ClientHistoryTest {
     @Test
     void shouldStayRightForClientsUnderFaults() {
