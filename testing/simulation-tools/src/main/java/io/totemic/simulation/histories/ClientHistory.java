@@ -7,6 +7,7 @@ package io.totemic.simulation.histories;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Limits;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.ProxyLock;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.protocol.NodeId;
@@ -111,7 +112,10 @@ final class ClientHistory implements History {
                 .awaitOneRing();
         IntStream.range(0, CLIENTS).forEach(any -> startClient());
         cluster.every(STEP, this::step).runFor(CALM);
-        failNodeOfAHolder();
+        living.stream()
+                .filter(process -> process.holding().isPresent())
+                .findFirst()
+                .ifPresent(random.nextInt(3) == 0 ? this::pauseBeyondSession : this::failNodeOf);
         areClientsFaulty = true;
         cluster.runFor(CALM);
         final CarefulFaults faults = new CarefulFaults(cluster, node -> false, NODE_PAUSE_MAX_MS)
@@ -140,23 +144,30 @@ final class ClientHistory implements History {
     }
 
     /** Random faults seldom end a node while its client has a fresh lease, and does not hear of that end. */
-    private void failNodeOfAHolder() {
-        living.stream()
-                .filter(process -> process.holding().isPresent())
-                .findFirst()
-                .ifPresent(holder -> {
-                    final int node = holder.client.node().orElseThrow().value();
-                    count("faults: nodes of holders");
-                    holder.holdFor(CALM);
-                    holder.client.cutOff();
-                    switch (random.nextInt(4)) {
-                        case 0 -> cluster.partition(cluster.all().minus(NodeId.of(node)));
-                        case 1 -> cluster.leave(node);
-                        default -> cluster.kill(node);
-                    }
-                    cluster.runFor(CALM).join().start();
-                    holder.client.heal();
-                });
+    private void failNodeOf(final ClientProcess holder) {
+        final int node = holder.client.node().orElseThrow().value();
+        count("faults: nodes of holders");
+        holder.holdFor(CALM);
+        holder.client.cutOff();
+        switch (random.nextInt(4)) {
+            case 0 -> cluster.partition(cluster.all().minus(NodeId.of(node)));
+            case 1 -> cluster.leave(node);
+            default -> cluster.kill(node);
+        }
+        cluster.runFor(CALM).join().start();
+        holder.client.heal();
+    }
+
+    /** The holder wakes up to an old answer with a lease, and cannot learn that its session has ended. */
+    private void pauseBeyondSession(final ClientProcess holder) {
+        final Duration pause = Duration.ofMillis(CLIENT_PAUSE_MAX_MS);
+        count("faults: long pauses of holders");
+        holder.holdFor(pause.plus(ProxyLock.LEASE_MAX));
+        holder.pause(pause);
+        cluster.runFor(ProxyLock.LEASE_MAX);
+        holder.client.cutOff();
+        cluster.runFor(pause);
+        holder.client.heal();
     }
 
     private void step() {
