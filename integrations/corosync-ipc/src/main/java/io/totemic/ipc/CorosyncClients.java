@@ -113,7 +113,7 @@ public final class CorosyncClients {
                             new NodeStatistics(node, configuration, clients), new BudgetForKeys(clients.budget())),
                     "cmap",
                     here);
-            ServedKeys.get(context.getSystem()).serve(cmap);
+            ServedKeys.get(context.getSystem()).serve(cmap, listening);
             final List<Service> services = new ArrayList<>();
             services.add(
                     new Service("cmap", prefix + "cmap", (actor, channel) -> new CmapConnection(actor, channel, cmap)));

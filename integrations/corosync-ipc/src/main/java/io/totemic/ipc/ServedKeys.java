@@ -51,8 +51,14 @@ public final class ServedKeys implements Extension {
         return Id.INSTANCE.apply(system);
     }
 
-    void serve(final ActorRef<Cmap.Command> served) {
+    /** The actor of the map ends if the sockets cannot be opened. */
+    void serve(final ActorRef<Cmap.Command> served, final CompletionStage<?> listening) {
         cmap = served;
+        listening.whenComplete((done, failure) -> {
+            if (failure != null && served.equals(cmap)) {
+                cmap = null;
+            }
+        });
     }
 
     /**
@@ -95,8 +101,9 @@ public final class ServedKeys implements Extension {
 
     /** Sets a key as the node does, also one that users may not change. Does nothing if no clients are served. */
     public void publish(final String key, final CmapValue value) {
-        if (isServed()) {
-            cmap.tell(Cmap.Publish.of(key, value));
+        final ActorRef<Cmap.Command> served = cmap;
+        if (served != null) {
+            served.tell(Cmap.Publish.of(key, value));
         }
     }
 

@@ -119,6 +119,24 @@ class CorosyncClientsTest {
     }
 
     @Test
+    void shouldSayThatThereIsNoMapIfTheSocketsAreTaken() throws Exception {
+        final ActorSystem<Void> second = ActorSystem.create(Behaviors.empty(), "second", ConfigFactory.load());
+        try {
+            assertThat(CorosyncClients.serve(second, totemic, configuration, NodeControl.NONE, PREFIX))
+                    .failsWithin(30, TimeUnit.SECONDS);
+            Waits.awaitUntil(() -> !ServedKeys.get(second).isServed());
+
+            assertThat(ServedKeys.get(second).read(false, ""))
+                    .failsWithin(30, TimeUnit.SECONDS)
+                    .withThrowableThat()
+                    .withMessageContaining("serves no Corosync clients");
+        } finally {
+            second.terminate();
+            second.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
     void shouldAnswerWhatStandsInTheConfiguration() throws Exception {
         try (LocalClient client = connect("cmap")) {
             final UnsafeBuffer found = client.call(get("totem.cluster_name"));
