@@ -118,7 +118,8 @@ spec:
               install -m 0400 /run/totemic/authkey /tmp/authkey
               exec /opt/totemic/totemic node --config /etc/corosync/corosync.conf --http 0.0.0.0:7626 \
                 --https 0.0.0.0:7627 --https-certificate /run/totemic/tls.crt --https-key /run/totemic/tls.key \
-                --http-token-file /run/totemic/operator-token --client-token-file /run/totemic-client/client-token
+                --http-token-file /run/totemic/operator-token --http-writable \
+                --client-token-file /run/totemic-client/client-token
           ports:
             - {name: totem, containerPort: 5405, protocol: UDP}
             - {name: management, containerPort: 7626}

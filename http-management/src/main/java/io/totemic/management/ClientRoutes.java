@@ -78,11 +78,17 @@ final class ClientRoutes implements AutoCloseable {
     }
 
     static boolean serves(final HttpRequest request) {
-        return request.getUri().path().startsWith(PREFIX);
+        return pathOf(request).startsWith(PREFIX);
+    }
+
+    /** A script that appends the path to a URL with a final slash sends two slashes. */
+    private static String pathOf(final HttpRequest request) {
+        final String path = request.getUri().path();
+        return path.startsWith("//") ? path.substring(1) : path;
     }
 
     CompletionStage<HttpResponse> answer(final HttpRequest request) throws Exception {
-        final String name = NodeRoutes.withoutSlash(request.getUri().path().substring(PREFIX.length()));
+        final String name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
         final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
         final Optional<HttpResponse> refusal = denialOf(request).or(() -> refusalOf(request, name, account));
         if (refusal.isPresent()) {

@@ -32,7 +32,8 @@ final class WriteGuard extends AllDirectives {
     /** For a route of Totemic that changes something; it is told who asks. */
     Route own(final Function<String, Route> change) {
         if (!isWritable) {
-            return RequestBodies.refuse(JsonAnswers.error(StatusCodes.FORBIDDEN, "this node is read-only over HTTP"));
+            return RequestBodies.refuse(JsonAnswers.error(
+                    StatusCodes.FORBIDDEN, "this node is read-only over HTTP; a daemon needs --http-writable"));
         }
         return confidential(change);
     }
@@ -58,7 +59,9 @@ final class WriteGuard extends AllDirectives {
     private static HttpResponse refusal(final HttpRequest request) {
         final String what = request.method().isSafe() ? "reading data" : "a change";
         return Credentials.isPrivate(request)
-                ? JsonAnswers.error(StatusCodes.UNAUTHORIZED, what + " needs the token or a client certificate")
+                ? JsonAnswers.error(
+                                StatusCodes.UNAUTHORIZED,
+                                what + " needs the token of operators or a client certificate")
                         .addHeader(RawHeader.create("WWW-Authenticate", "Bearer realm=\"totemic\""))
                 : JsonAnswers.error(StatusCodes.FORBIDDEN, what + " from another host needs HTTPS");
     }

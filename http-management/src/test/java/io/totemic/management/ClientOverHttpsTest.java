@@ -24,6 +24,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -158,6 +159,21 @@ final class ClientOverHttpsTest {
                         .caFile(site.directory.resolve("ca"))::connect)
                 .hasMessageContaining("must have its name");
         site.client().token("another-token-for-clients").connect().close();
+    }
+
+    @Test
+    void shouldTakeUrlsAsPeopleCopyThem() throws Exception {
+        TotemicClient.builder(site.url + "/, " + site.url + "/")
+                .token(ClientSite.TOKEN)
+                .caFile(site.directory.resolve("ca"))
+                .connect()
+                .close();
+
+        assertThat(send("POST", "//client/open-session", "").statusCode()).isEqualTo(200);
+        assertThatThrownBy(TotemicClient.builder(site.url.replace("https", "http"))
+                        .token(ClientSite.TOKEN)
+                        .timeout(Duration.ofSeconds(3))::connect)
+                .hasMessageContaining("use https://");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
 import picocli.CommandLine.Option;
 
 /** The options that name a running node, and the requests to it. */
@@ -38,7 +39,11 @@ final class NodeClient {
     @Option(names = "--token-file", paramLabel = "FILE", description = "The token, for entries, backup and recover.")
     private Path tokenFile;
 
-    @Option(names = "--ca", paramLabel = "FILE", description = "Certificates to trust for HTTPS.")
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            defaultValue = "${env:TOTEMIC_CA_FILE}",
+            description = "Certificates to trust for HTTPS; by default $TOTEMIC_CA_FILE.")
     private Path authorities;
 
     private final ObjectMapper json = new ObjectMapper();
@@ -77,7 +82,10 @@ final class NodeClient {
         try {
             status = connection.getResponseCode();
         } catch (final IOException | IllegalArgumentException e) {
-            throw new IOException("no node answers at " + node + ": " + e.getMessage(), e);
+            throw new IOException(
+                    "no node answers at " + node + ": " + e.getMessage()
+                            + (e instanceof SSLHandshakeException ? "; see --ca" : "; see --node"),
+                    e);
         }
         if (status < HttpURLConnection.HTTP_MULT_CHOICE) {
             return connection;

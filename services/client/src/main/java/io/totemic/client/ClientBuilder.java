@@ -43,7 +43,10 @@ public final class ClientBuilder {
         if (servers.isEmpty()) {
             throw new IllegalArgumentException("name at least one server, such as https://host:7627");
         }
-        this.servers = servers.stream().map(ClientBuilder::urlOf).toList();
+        this.servers = servers.stream()
+                .flatMap(list -> Arrays.stream(list.split(",", -1)))
+                .map(ClientBuilder::urlOf)
+                .toList();
     }
 
     private static URI urlOf(final String server) {

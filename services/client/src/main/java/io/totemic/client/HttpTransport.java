@@ -128,10 +128,16 @@ final class HttpTransport extends RealTimeTransport {
         } catch (final IOException | RuntimeException e) {
             // What has broken this connection has probably broken the others too.
             closeAll(idle.get(server));
-            return mayBeSent ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e) : unsent(e);
+            return mayBeSent
+                    ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e + hintFor(server))
+                    : unsent(e);
         } finally {
             sending.abort();
         }
+    }
+
+    private String hintFor(final int server) {
+        return urls.get(server).getScheme().equals("http") ? " (if this port speaks TLS, use https://)" : "";
     }
 
     private HttpConnection connect(final int server, final Sending sending) throws IOException {
