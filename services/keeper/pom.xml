@@ -20,5 +20,6 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId></dependency>
   </dependencies>
 </project>

@@ -12,7 +12,7 @@ import io.totemic.annotation.InternalApi;
  * @param heapBytes about the memory that it needs, which counts against the budget of the node
  * @param bytes its size as its own limit counts it
  * @param limitBytes its own limit; 0 if it has none
- * @param entries the entries of a map, or the locks in use
+ * @param entries the entries of a map, the jobs of a queue, the events of a topic, or the locks in use
  */
 @InternalApi
 public record Footprint(Kind kind, long heapBytes, long bytes, long limitBytes, long entries) {
@@ -23,6 +23,10 @@ public record Footprint(Kind kind, long heapBytes, long bytes, long limitBytes, 
     public enum Kind {
         /** Writes that make it grow are refused. */
         MAP,
+        /** New jobs are refused. */
+        QUEUE,
+        /** The oldest events give way within its own limit, and new ones are refused beyond the budget. */
+        TOPIC,
         /** New requests are refused, but only beyond a reserve. */
         LOCKS,
         /** Nothing is refused, because only the application knows which commands free memory. */

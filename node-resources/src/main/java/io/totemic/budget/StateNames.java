@@ -4,17 +4,25 @@
  */
 package io.totemic.budget;
 
+import java.util.Map;
+
 /** Names a state in a sentence, as its user knows it. */
 final class StateNames {
-    private static final String MAP = "totemic.map/";
-    private static final String TABLE = "totemic.locks/";
+    private static final Map<String, String> NOUNS = Map.of(
+            "totemic.map/",
+            "map",
+            "totemic.locks/",
+            "lock table",
+            "totemic.queue/",
+            "queue",
+            "totemic.topic/",
+            "topic");
 
     private StateNames() {}
 
     static String of(final String group) {
-        if (group.startsWith(MAP)) {
-            return "the map " + group.substring(MAP.length());
-        }
-        return group.startsWith(TABLE) ? "the lock table " + group.substring(TABLE.length()) : "the state " + group;
+        final int nameAt = group.indexOf('/') + 1;
+        final String noun = NOUNS.get(group.substring(0, nameAt));
+        return noun == null ? "the state " + group : "the " + noun + " " + group.substring(nameAt);
     }
 }

@@ -13,17 +13,22 @@ import io.totemic.annotation.InternalApi;
  */
 @InternalApi
 public record StateUse(String group, Footprint footprint, long refusals) {
-    /** Whether the state has reached 80 % of its own limit. */
+    /** Whether the state has reached 80 % of its own limit. For a topic that is normal. */
     public boolean isNearlyFull() {
-        return Fill.isNearlyFull(footprint.bytes(), footprint.limitBytes());
+        return footprint.kind() != Footprint.Kind.TOPIC && Fill.isNearlyFull(footprint.bytes(), footprint.limitBytes());
     }
 
     /** What an operator is told if it has. */
     public String warning() {
         return StateNames.of(group) + " uses " + Fill.of(footprint.bytes(), footprint.limitBytes()) + ". "
-                + (footprint.kind() == Footprint.Kind.MAP
-                        ? "At its limit, writes that make it grow are refused: remove entries, or raise"
-                                + " MapSettings.withLimitBytes"
-                        : "At its limit, new requests are refused: release locks, or use more tables");
+                + switch (footprint.kind()) {
+                    case MAP ->
+                        "At its limit, writes that make it grow are refused: remove entries, or raise"
+                                + " MapSettings.withLimitBytes";
+                    case QUEUE ->
+                        "At its limit, new jobs are refused: add consumers, cancel dead jobs, or raise"
+                                + " QueueSettings.withLimitBytes";
+                    default -> "At its limit, new requests are refused: release locks, or use more tables";
+                };
     }
 }

@@ -59,6 +59,8 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             FILES_GROUP,
             "totemic.members",
             "totemic.map/",
+            "totemic.queue/",
+            "totemic.topic/",
             "totemic.lock/",
             "totemic.locks/");
 

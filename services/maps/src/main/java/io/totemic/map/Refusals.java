@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.UnsendableMessageException;
+import io.totemic.annotation.InternalApi;
 import io.totemic.calls.PendingCalls;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -14,8 +15,9 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
 import java.util.function.Supplier;
 
-/** Says what it means for the client of a map that its replica has not done something. */
-final class Refusals {
+/** Says what it means for the caller of a map, queue or topic that its replica has not done something. */
+@InternalApi
+public final class Refusals {
 
     private Refusals() {}
 
@@ -30,6 +32,11 @@ final class Refusals {
         return answer instanceof ReplicatedStateMachine.Unknown<?> unknown
                 ? new NotDone<>(Reason.UNKNOWN, unknown.reason())
                 : new NotDone<>(Reason.NOT_QUORATE, "there is no quorum on this node");
+    }
+
+    /** What a call with that answer fails with. */
+    public static NotDoneException failure(final Answer<?> answer, final Role role) {
+        return failure(of(answer, role));
     }
 
     static NotDoneException failure(final NotDone<?, ?> notDone) {
@@ -50,7 +57,7 @@ final class Refusals {
     }
 
     /** Runs a codec, and refuses the call if it throws. */
-    static <T> T encoded(final Supplier<T> encode) {
+    public static <T> T encoded(final Supplier<T> encode) {
         try {
             return encode.get();
         } catch (final RuntimeException e) {

@@ -6,6 +6,8 @@ package io.totemic.replicated;
 
 import io.totemic.TotemicNode;
 import io.totemic.budget.StateBudget;
+import io.totemic.calls.CallbackBatches;
+import io.totemic.calls.Callbacks;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.replicated.ReplicaSignal.Attach;
@@ -24,6 +26,8 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
@@ -47,7 +51,9 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     private final List<Attach<S, C, R>> handles = new ArrayList<>();
     private final ReplicatedType<S, C, R> type;
     private final StateBudget budget;
+    private final CallbackBatches answers;
     private View<S> view;
+    private Optional<Observation<S>> observed = Optional.empty();
     /** By how much the pending commands may make the state grow. */
     private long growthBytes;
 
@@ -65,6 +71,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         this.type = type;
         budget = node.services().budget();
         audience = new Audience<>(context);
+        answers = CallbackBatches.of(context.getSystem());
         view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
         final Props props = DispatcherSelector.sameAsParent();
         client = new ReplicaClient<>(
@@ -78,12 +85,21 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
                 .ended()
                 .filter(ServiceEnd::isDestruction)
                 .ifPresent(reason -> handles.forEach(handle -> handle.close().accept(reason)));
+        observed = Optional.of(observation);
+        handles.forEach(handle -> handle.observer().accept(observation));
     }
 
     @Override
     public Receive<Command<S, C, R>> createReceive() {
         return newReceiveBuilder()
-                .onAnyMessage(this::onMessage)
+                .onAnyMessage(message -> {
+                    answers.beginStep();
+                    try {
+                        return onMessage(message);
+                    } finally {
+                        answers.endStep();
+                    }
+                })
                 .onSignal(PostStop.class, signal -> onEnd())
                 .onSignal(PreRestart.class, signal -> onEnd())
                 .build();
@@ -114,10 +130,18 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             client.read(true, read.client());
         } else if (message instanceof CallGrowing<S, C, R> call) {
             executeIfRoom(call);
+        } else if (message instanceof ReplicaSignal.CallDraft<S, C, R> call) {
+            final ActorRef<Command<S, C, R>> self = getContext().getSelf();
+            final long number = call.draft().addTo(client, call.client());
+            call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
+        } else if (message instanceof ReplicaSignal.Abandoned<S, C, R> abandoned) {
+            client.expire(abandoned.call());
         } else if (message instanceof CallDestroy<S, C, R> call) {
             client.closing().destroy(call.interest(), call.client());
         } else if (message instanceof Attach<S, C, R> attach) {
             handles.add(attach);
+            attach.calls().callBackOn(Callbacks.of(getContext().getSystem()), answers);
+            observed.ifPresent(attach.observer());
         } else if (message instanceof Close<S, C, R>) {
             client.closing().begin();
         } else {

@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
 import io.totemic.calls.PendingCalls;
+import io.totemic.calls.Reply;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumLease;
@@ -109,9 +110,15 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
 
     // From a ReplicatedService to its actor.
 
-    record Attach<S, C, R>(PendingCalls calls, Consumer<ServiceEnd> close) implements ReplicaSignal<S, C, R> {}
+    record Attach<S, C, R>(PendingCalls calls, Consumer<ServiceEnd> close, Consumer<Observation<S>> observer)
+            implements ReplicaSignal<S, C, R> {}
 
     record CallGrowing<S, C, R>(C command, long bytes, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
+
+    record CallDraft<S, C, R>(Draft<S, C> draft, Reply<?> interest, Consumer<Answer<R>> client)
+            implements ReplicaSignal<S, C, R> {}
+
+    record Abandoned<S, C, R>(long call) implements ReplicaSignal<S, C, R> {}
 
     record CallDestroy<S, C, R>(Future<?> interest, Consumer<Answer<Void>> client) implements ReplicaSignal<S, C, R> {}
 

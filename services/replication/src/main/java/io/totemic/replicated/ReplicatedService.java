@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.calls.Reply;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.replicated.ReplicaSignal.CallRead;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -18,7 +19,6 @@ import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.spi.NodeServices;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
@@ -36,12 +36,22 @@ public final class ReplicatedService<S, C, R> {
 
     /** Starts the replica of this node, which is not ready until that replica serves. */
     public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type) {
+        this(node, type, observation -> {});
+    }
+
+    /** The observer sees confirmed states, though not each one. It runs on the actor, and must only pass them on. */
+    public ReplicatedService(
+            final TotemicNode node, final ReplicatedType<S, C, R> type, final Consumer<Observation<S>> observer) {
         final NodeServices services = node.services();
-        onClose = services.registry().expect(type.group());
+        final Runnable unexpect = services.registry().expect(type.group());
         actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
+        onClose = () -> {
+            services.registry().onClosing(actor.path());
+            unexpect.run();
+        };
         calls.callBackOn(services.callbacks());
         calls.shareMemory(services.budget().calls());
-        calls.connect(actor, new ReplicaSignal.Attach<>(calls, this::end), RepeatingActor.STOPPED);
+        calls.connect(actor, new ReplicaSignal.Attach<>(calls, this::end, observer), RepeatingActor.STOPPED);
     }
 
     /**
@@ -53,6 +63,27 @@ public final class ReplicatedService<S, C, R> {
         Objects.requireNonNull(command, "command");
         final long bytes = Math.max(0, growthBytes);
         return call(bytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, bytes, client));
+    }
+
+    /** The same for a command that carries its own limit. A caller who gives up withdraws it, unless it was sent. */
+    public CompletionStage<Answer<R>> execute(final Draft<S, C> draft) {
+        return call(draft.bytes(), (interest, client) -> new ReplicaSignal.CallDraft<>(draft, interest, client));
+    }
+
+    /**
+     * Sends a command of the service itself, also while the application has too many calls pending. The client runs on
+     * the actor, and hears nothing if that has stopped.
+     */
+    public void submit(final Draft<S, C> draft, final Consumer<Answer<R>> client) {
+        actor.tell(new ReplicaSignal.CallDraft<>(draft, new Reply<>(), client));
+    }
+
+    public boolean isClosed() {
+        return calls.isRefusing();
+    }
+
+    public CompletionStage<Done> whenStopped() {
+        return calls.whenStopped();
     }
 
     /** A linearizable read, which follows the earlier commands of this node. It is not repeated. */
@@ -79,7 +110,7 @@ public final class ReplicatedService<S, C, R> {
     }
 
     private <T> CompletionStage<Answer<T>> call(
-            final long bytes, final BiFunction<Future<?>, Consumer<Answer<T>>, Command<S, C, R>> message) {
+            final long bytes, final BiFunction<Reply<?>, Consumer<Answer<T>>, Command<S, C, R>> message) {
         return calls.<Answer<T>>call(
                 bytes,
                 (cause, explanation) -> switch (cause) {

@@ -82,7 +82,20 @@ final class ArchitectureRules {
         // A service knows the node by its API and by spi, and knows nothing of the ring below them.
         final List<String> service = List.of("quorum", "budget", "calls", "inspection", "payload", "spi", API);
         final List<String> all = with(
-                upToApi, "payload", "node", "replicated", "map", "lock", "singleton", "keeper", "client", "gateway");
+                upToApi,
+                "payload",
+                "node",
+                "replicated",
+                "map",
+                "lock",
+                "singleton",
+                "messaging",
+                "queue",
+                "topic",
+                "roles",
+                "keeper",
+                "client",
+                "gateway");
         EVERYWHERE.forEach(layer -> arrows.put(layer, List.of()));
         arrows.put("config", List.of());
         arrows.put("membership", List.of("config"));
@@ -112,9 +125,15 @@ final class ArchitectureRules {
         // An election reads the name of its leader from the nodelist.
         arrows.put("lock", with(service, "replicated", "settings", "config"));
         arrows.put("singleton", with(service, "replicated", "lock"));
-        arrows.put("keeper", with(service, "storage", "replicated", "map", "lock"));
-        arrows.put("client", List.of(API, "calls", "payload", "replicated", "map", "lock"));
-        arrows.put("gateway", with(service, "replicated", "map", "lock", "client"));
+        // Queues and topics fail as maps do, and the names of those types are promised.
+        arrows.put("messaging", with(service, "replicated", "map"));
+        arrows.put("queue", with(service, "replicated", "map", "messaging"));
+        arrows.put("topic", with(service, "replicated", "map", "messaging"));
+        final List<String> types = List.of("replicated", "map", "lock", "messaging", "queue", "topic");
+        final List<String> aboveTypes = with(service, types.toArray(String[]::new));
+        arrows.put("keeper", with(aboveTypes, "storage"));
+        arrows.put("client", with(types, API, "calls", "payload"));
+        arrows.put("gateway", with(aboveTypes, "client"));
         arrows.put("embedded", all);
         arrows.put("coordination", with(service, "lock", "replicated", "config"));
         arrows.put("ipc", with(upToApi, "cmap", "cfg"));
