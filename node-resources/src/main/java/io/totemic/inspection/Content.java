@@ -22,6 +22,13 @@ public sealed interface Content {
     /** A map. {@code from} gives the entries at or after a position. */
     record Entries(int size, long bytes, Function<String, Stream<MapEntry>> from) implements Content {}
 
+    /** A topic. {@code from} gives the events at or after a position; {@code removed} counts those that are gone. */
+    record Events(int size, long bytes, long removed, Function<String, Stream<RetainedEvent>> from)
+            implements Content {}
+
+    /** An event. Its position is its place as a sortable string. The value calls a codec, which may throw. */
+    record RetainedEvent(String position, String key, Supplier<?> value, int valueBytes) {}
+
     /** Locks that are in use. {@code from} gives those at or after a key. */
     record LockQueues(int size, Function<String, Stream<QueuedLock>> from) implements Content {}
 
