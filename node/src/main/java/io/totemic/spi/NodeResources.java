@@ -4,6 +4,7 @@
  */
 package io.totemic.spi;
 
+import java.time.InstantSource;
 import io.totemic.budget.StateBudget;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.OpenStates;
@@ -35,6 +36,7 @@ public final class NodeResources {
     private volatile Supplier<CompletableFuture<FileInventory>> inventory =
             () -> CompletableFuture.completedFuture(FileInventory.EMPTY);
     private volatile Executor snapshotThreads;
+private volatile InstantSource wallClock = InstantSource.system();
 
     /**
      * For a node that stores the lives of its replicas in {@code lives}.
@@ -81,7 +83,13 @@ public final class NodeResources {
         return headroom;
     }
 
-    /** What must hear that this node leaves or ends. */
+    /** Sets the wall clock for services that start later, so that a simulation has a virtual one. */
+public void wallClock(final InstantSource other) { wallClock = other; }
+
+/** The clock that says when timers are due. */
+public InstantSource wallClock() { return wallClock; }
+
+/** What must hear that this node leaves or ends. */
     public NodeUsers users() {
         return users;
     }

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.spi.NodeResources;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
@@ -272,7 +273,10 @@ public final class DrivenRun {
         return host.spawn(behavior, name);
     }
 
-    /** Spawns an actor that belongs to no node. */
+    /** What the services of a running node share. */
+public NodeResources resources(final NodeId node) { return actorsOf(node).totemic().services().resources(); }
+
+/** Spawns an actor that belongs to no node. */
     public <T> ActorRef<T> spawnOutside(final Behavior<T> behavior, final String name) {
         final ActorRef<T> actor = system.spawn(behavior, name);
         outside.add(actor);

@@ -102,12 +102,19 @@ public final class ReplicatedService<S, C, R> {
         return calls.whenStopped();
     }
 
-    private void end(final ServiceEnd reason) {
-        if (calls.refuse(reason)) {
-            onClose.run();
-            actor.tell(new ReplicaSignal.Close<>());
-        }
-    }
+    /** The first half of closing, after which the service can still {@link #submit}. False if it was done before. */
+public boolean refuseCalls() { return refuse(RepeatingActor.STOPPED); }
+
+private boolean refuse(final ServiceEnd reason) {
+final boolean isFirst = calls.refuse(reason);
+if (isFirst) { onClose.run(); }
+return isFirst;
+}
+
+private void end(final ServiceEnd reason) {
+refuse(reason);
+actor.tell(new ReplicaSignal.Close<>());
+}
 
     private <T> CompletionStage<Answer<T>> call(
             final long bytes, final BiFunction<Reply<?>, Consumer<Answer<T>>, Command<S, C, R>> message) {

@@ -62,13 +62,15 @@ public final class SimulatedCluster {
     private final SplittableRandom random;
     private final List<Consumer<NodeId>> onStarted = new ArrayList<>();
     private final ClientNetwork clients = new ClientNetwork(this);
+private final WallClocks wallClocks = new WallClocks(this);
 
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
         this.seed = seed;
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
-        onStarted.add(clients::onStarted);
+        onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
+onStarted.add(clients::onStarted);
         run.onStarted(node -> List.copyOf(onStarted).forEach(action -> action.accept(node)));
     }
 
@@ -77,7 +79,10 @@ public final class SimulatedCluster {
         return Schedule.nodes(ids);
     }
 
-    /** The seed of this run. */
+    /** The time of day on the nodes. */
+public WallClocks wallClocks() { return wallClocks; }
+
+/** The seed of this run. */
     public long seed() {
         return seed;
     }
