@@ -4,6 +4,9 @@
  */
 package io.totemic.embedded;
 
+import io.totemic.queue.WorkQueue;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.QueueSettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
@@ -35,12 +38,15 @@ import java.util.Map;
 public final class EmbeddedNode implements Coordinator, AutoCloseable {
     private record OpenMap(List<Class<?>> types, ReplicatedMap<?, ?> map) {}
 
-    private final Totemic totemic;
+    private record OpenQueue(Class<?> type, WorkQueue<?> queue) {}
+
+private final Totemic totemic;
 
     private final ExitHook exitHook;
     private final Locks locks;
     private final Map<String, OpenMap> maps = new HashMap<>();
-    private final Map<String, LeaderElection> elections = new HashMap<>();
+    private final Map<String, OpenQueue> queues = new HashMap<>();
+private final Map<String, LeaderElection> elections = new HashMap<>();
 
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
         this.totemic = totemic;
@@ -108,7 +114,21 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
         return (ReplicatedMap<K, V>) open.map;
     }
 
-    /** The election of this name, in which this node is a candidate from the first call on. */
+    /**
+ * The work queue of this name. Call this on each node when it starts. For other settings use
+ * {@link ReplicatedQueue#open} with {@link #totemic()}.
+ *
+ * @throws IllegalArgumentException if it is open with another type
+ */
+@SuppressWarnings("unchecked") // the types are compared
+public synchronized <T> WorkQueue<T> queue(final String name, final Class<T> type) {
+queues.values().removeIf(open -> open.queue.isClosed());
+final OpenQueue open = queues.computeIfAbsent(name, same -> new OpenQueue(type, ReplicatedQueue.open(totemic, name, QueueSettings.of(type))));
+if (!open.type.equals(type)) { throw new IllegalArgumentException("queue " + name + " is open with " + open.type + ", not " + type); }
+return (WorkQueue<T>) open.queue;
+}
+
+/** The election of this name, in which this node is a candidate from the first call on. */
     @Override
     public synchronized LeaderElection election(final String name) {
         elections.values().removeIf(LeaderElection::isClosed);

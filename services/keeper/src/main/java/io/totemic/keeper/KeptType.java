@@ -4,6 +4,10 @@
  */
 package io.totemic.keeper;
 
+import io.totemic.queue.ProxyQueue;
+import io.totemic.queue.WorkQueue;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.QueueSettings;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.lock.Locks;
@@ -29,7 +33,8 @@ record KeptType<T>(
 
     private static final List<KeptType<?>> ALL = List.of(
             new KeptType<>("totemic.map/", KeptType::openMap, ReplicatedMap::isClosed, ReplicatedMap::close),
-            new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
+            new KeptType<>(ProxyQueue.GROUP_PREFIX, KeptType::openQueue, WorkQueue::isClosed, WorkQueue::close),
+new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
 
     /** A state that the keeper has opened. */
     record Kept(BooleanSupplier isClosed, Runnable close, Keeping.Note note) {}
@@ -51,4 +56,6 @@ record KeptType<T>(
     private static ReplicatedMap<byte[], byte[]> openMap(final TotemicNode node, final String name) {
         return ReplicatedMap.open(node, name, ANY_MAP);
     }
+
+private static WorkQueue<byte[]> openQueue(final TotemicNode node, final String name) { return ReplicatedQueue.open(node, name, QueueSettings.of(PayloadCodec.BYTES)); }
 }

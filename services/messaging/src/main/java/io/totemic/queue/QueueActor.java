@@ -57,7 +57,7 @@ self = context.getSelf();
 consumers = new LocalConsumers(self, replica, this::send);
 timekeeper = new Timekeeper(node, clock, this::send);
 user = node.services().users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
-node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status().verdict())));
+node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status())));
 }
 
 @Override

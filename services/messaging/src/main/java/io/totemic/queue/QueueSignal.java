@@ -4,6 +4,7 @@
  */
 package io.totemic.queue;
 
+import io.totemic.protocol.QuorumStatus;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.protocol.QuorumVerdict;
 import java.util.Optional;
@@ -29,7 +30,7 @@ record Handled(long consumer, JobClaim claim, Ending ending, String error) imple
 /** The result is empty if the command was not confirmed. */
 record Answered(QueueCommand command, Optional<QueueResult> result) implements QueueSignal {}
 
-record VerdictReceived(QuorumVerdict verdict) implements QueueSignal {}
+record VerdictReceived(QuorumStatus verdict) implements QueueSignal {}
 
 record ClockDue() implements QueueSignal {}
 

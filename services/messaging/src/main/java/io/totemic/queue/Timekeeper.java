@@ -4,6 +4,7 @@
  */
 package io.totemic.queue;
 
+import io.totemic.protocol.QuorumStatus;
 import java.util.Collection;
 import io.totemic.protocol.Shown;
 import java.util.function.Consumer;
@@ -41,7 +42,7 @@ Timekeeper(final TotemicNode node, final InstantSource clock, final Consumer<Que
 this.node = node; this.clock = clock; this.send = send;
 }
 
-void onVerdict(final QuorumVerdict verdict) {
+void onVerdict(final QuorumStatus verdict) {
 quorateNodes = verdict.isQuorate() ? verdict.members().size() : Integer.MAX_VALUE;
 }
 
