@@ -4,9 +4,6 @@
  */
 package io.totemic.embedded;
 
-import io.totemic.queue.WorkQueue;
-import io.totemic.queue.ReplicatedQueue;
-import io.totemic.queue.QueueSettings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
@@ -19,6 +16,9 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.ProxyLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.queue.QueueSettings;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.WorkQueue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +40,13 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
 
     private record OpenQueue(Class<?> type, WorkQueue<?> queue) {}
 
-private final Totemic totemic;
+    private final Totemic totemic;
 
     private final ExitHook exitHook;
     private final Locks locks;
     private final Map<String, OpenMap> maps = new HashMap<>();
     private final Map<String, OpenQueue> queues = new HashMap<>();
-private final Map<String, LeaderElection> elections = new HashMap<>();
+    private final Map<String, LeaderElection> elections = new HashMap<>();
 
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
         this.totemic = totemic;
@@ -115,20 +115,23 @@ private final Map<String, LeaderElection> elections = new HashMap<>();
     }
 
     /**
- * The work queue of this name. Call this on each node when it starts. For other settings use
- * {@link ReplicatedQueue#open} with {@link #totemic()}.
- *
- * @throws IllegalArgumentException if it is open with another type
- */
-@SuppressWarnings("unchecked") // the types are compared
-public synchronized <T> WorkQueue<T> queue(final String name, final Class<T> type) {
-queues.values().removeIf(open -> open.queue.isClosed());
-final OpenQueue open = queues.computeIfAbsent(name, same -> new OpenQueue(type, ReplicatedQueue.open(totemic, name, QueueSettings.of(type))));
-if (!open.type.equals(type)) { throw new IllegalArgumentException("queue " + name + " is open with " + open.type + ", not " + type); }
-return (WorkQueue<T>) open.queue;
-}
+     * The work queue of this name. Call this on each node when it starts. For other settings use
+     * {@link ReplicatedQueue#open} with {@link #totemic()}.
+     *
+     * @throws IllegalArgumentException if it is open with another type
+     */
+    @SuppressWarnings("unchecked") // the types are compared
+    public synchronized <T> WorkQueue<T> queue(final String name, final Class<T> type) {
+        queues.values().removeIf(open -> open.queue.isClosed());
+        final OpenQueue open = queues.computeIfAbsent(
+                name, same -> new OpenQueue(type, ReplicatedQueue.open(totemic, name, QueueSettings.of(type))));
+        if (!open.type.equals(type)) {
+            throw new IllegalArgumentException("queue " + name + " is open with " + open.type + ", not " + type);
+        }
+        return (WorkQueue<T>) open.queue;
+    }
 
-/** The election of this name, in which this node is a candidate from the first call on. */
+    /** The election of this name, in which this node is a candidate from the first call on. */
     @Override
     public synchronized LeaderElection election(final String name) {
         elections.values().removeIf(LeaderElection::isClosed);

@@ -15,10 +15,10 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 public final class Callbacks {
     private Callbacks() {}
 
-/** A thread for each task. A scheduler with a time of its own runs everything on its one thread instead. */
-public static Executor forHandlers(final ActorSystem<?> system) {
-return system.classicSystem().scheduler() instanceof SchedulerClock ? of(system) : HandlerThreads.POOL;
-}
+    /** A thread for each task. A scheduler with a time of its own runs everything on its one thread instead. */
+    public static Executor forHandlers(final ActorSystem<?> system) {
+        return system.classicSystem().scheduler() instanceof SchedulerClock ? of(system) : HandlerThreads.POOL;
+    }
 
     /** Those of this actor system. If they are gone with it, a task runs on the thread that submits it. */
     public static Executor of(final ActorSystem<?> system) {

@@ -4,19 +4,26 @@
  */
 package io.totemic.calls;
 
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.TimeUnit;
 import io.totemic.annotation.InternalApi;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
 /** The threads for handlers of jobs, which may block for hours. The slots of the consumers bound their number. */
 @InternalApi
 public final class HandlerThreads {
 
-private static final long IDLE_S = 5;
+    private static final long IDLE_S = 5;
 
-/** Needs no closing, because its threads end when they are idle. */
-public static final Executor POOL = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS, new SynchronousQueue<>(), new DaemonThreads("totemic-handler"));
+    /** Needs no closing, because its threads end when they are idle. */
+    public static final Executor POOL = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE_S,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new DaemonThreads("totemic-handler"));
 
-private HandlerThreads() {}
+    private HandlerThreads() {}
 }

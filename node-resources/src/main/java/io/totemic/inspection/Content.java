@@ -30,17 +30,35 @@ public sealed interface Content {
     record RetainedEvent(String position, String key, Supplier<?> value, int valueBytes) {}
 
     /** A work queue. {@code from} gives the jobs at or after an id, and {@code deadFrom} only the dead ones. */
-record Jobs(int waiting, int ready, int claimed, int dead, int consumers, long bytes, Function<String, Stream<QueuedJob>> from, Function<String, Stream<QueuedJob>> deadFrom) implements Content {}
+    record Jobs(
+            int waiting,
+            int ready,
+            int claimed,
+            int dead,
+            int consumers,
+            long bytes,
+            Function<String, Stream<QueuedJob>> from,
+            Function<String, Stream<QueuedJob>> deadFrom)
+            implements Content {}
 
-/**
- * A job. Its value calls the codec of the application, which may throw.
- *
- * @param state {@code waiting}, {@code ready}, {@code claimed} or {@code dead}
- * @param error why its last attempt has failed; may be empty
- */
-record QueuedJob(String id, String state, Supplier<?> value, int valueBytes, int attempts, long dueMs, String error, Optional<String> schedule, Optional<NodeId> holder) {}
+    /**
+     * A job. Its value calls the codec of the application, which may throw.
+     *
+     * @param state {@code waiting}, {@code ready}, {@code claimed} or {@code dead}
+     * @param error why its last attempt has failed; may be empty
+     */
+    record QueuedJob(
+            String id,
+            String state,
+            Supplier<?> value,
+            int valueBytes,
+            int attempts,
+            long dueMs,
+            String error,
+            Optional<String> schedule,
+            Optional<NodeId> holder) {}
 
-/** Locks that are in use. {@code from} gives those at or after a key. */
+    /** Locks that are in use. {@code from} gives those at or after a key. */
     record LockQueues(int size, Function<String, Stream<QueuedLock>> from) implements Content {}
 
     /**

@@ -93,8 +93,10 @@ final class ServicesFacade implements NodeServices {
         return Callbacks.of(application.system());
     }
 
-@Override
-public Executor handlers() { return Callbacks.forHandlers(application.system()); }
+    @Override
+    public Executor handlers() {
+        return Callbacks.forHandlers(application.system());
+    }
 
     @Override
     public void watchMember(final GroupMember member, final Runnable action) {

@@ -4,7 +4,6 @@
  */
 package io.totemic.spi;
 
-import java.time.InstantSource;
 import io.totemic.budget.StateBudget;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.OpenStates;
@@ -17,6 +16,7 @@ import io.totemic.storage.Headroom;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StateDirectory;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,7 +36,7 @@ public final class NodeResources {
     private volatile Supplier<CompletableFuture<FileInventory>> inventory =
             () -> CompletableFuture.completedFuture(FileInventory.EMPTY);
     private volatile Executor snapshotThreads;
-private volatile InstantSource wallClock = InstantSource.system();
+    private volatile InstantSource wallClock = InstantSource.system();
 
     /**
      * For a node that stores the lives of its replicas in {@code lives}.
@@ -84,12 +84,16 @@ private volatile InstantSource wallClock = InstantSource.system();
     }
 
     /** Sets the wall clock for services that start later, so that a simulation has a virtual one. */
-public void wallClock(final InstantSource other) { wallClock = other; }
+    public void wallClock(final InstantSource other) {
+        wallClock = other;
+    }
 
-/** The clock that says when timers are due. */
-public InstantSource wallClock() { return wallClock; }
+    /** The clock that says when timers are due. */
+    public InstantSource wallClock() {
+        return wallClock;
+    }
 
-/** What must hear that this node leaves or ends. */
+    /** What must hear that this node leaves or ends. */
     public NodeUsers users() {
         return users;
     }

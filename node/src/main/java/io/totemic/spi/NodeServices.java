@@ -51,8 +51,8 @@ public interface NodeServices {
     /** The threads on which application code is called back. */
     Executor callbacks();
 
-/** A thread for each task, for application code that blocks for long. Whoever submits tasks bounds their number. */
-Executor handlers();
+    /** A thread for each task, for application code that blocks for long. Whoever submits tasks bounds their number. */
+    Executor handlers();
 
     /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
     void watchMember(GroupMember member, Runnable action);

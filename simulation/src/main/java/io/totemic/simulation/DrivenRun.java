@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.spi.NodeResources;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
@@ -21,6 +20,7 @@ import io.totemic.simulation.check.TraceHash;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Schedule;
+import io.totemic.spi.NodeResources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -274,9 +274,11 @@ public final class DrivenRun {
     }
 
     /** What the services of a running node share. */
-public NodeResources resources(final NodeId node) { return actorsOf(node).totemic().services().resources(); }
+    public NodeResources resources(final NodeId node) {
+        return actorsOf(node).totemic().services().resources();
+    }
 
-/** Spawns an actor that belongs to no node. */
+    /** Spawns an actor that belongs to no node. */
     public <T> ActorRef<T> spawnOutside(final Behavior<T> behavior, final String name) {
         final ActorRef<T> actor = system.spawn(behavior, name);
         outside.add(actor);

@@ -4,15 +4,15 @@
  */
 package io.totemic.keeper;
 
-import io.totemic.queue.ProxyQueue;
-import io.totemic.queue.WorkQueue;
-import io.totemic.queue.ReplicatedQueue;
-import io.totemic.queue.QueueSettings;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.queue.ProxyQueue;
+import io.totemic.queue.QueueSettings;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.WorkQueue;
 import io.totemic.spi.Keeping;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ record KeptType<T>(
     private static final List<KeptType<?>> ALL = List.of(
             new KeptType<>("totemic.map/", KeptType::openMap, ReplicatedMap::isClosed, ReplicatedMap::close),
             new KeptType<>(ProxyQueue.GROUP_PREFIX, KeptType::openQueue, WorkQueue::isClosed, WorkQueue::close),
-new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
+            new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
 
     /** A state that the keeper has opened. */
     record Kept(BooleanSupplier isClosed, Runnable close, Keeping.Note note) {}
@@ -57,5 +57,7 @@ new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
         return ReplicatedMap.open(node, name, ANY_MAP);
     }
 
-private static WorkQueue<byte[]> openQueue(final TotemicNode node, final String name) { return ReplicatedQueue.open(node, name, QueueSettings.of(PayloadCodec.BYTES)); }
+    private static WorkQueue<byte[]> openQueue(final TotemicNode node, final String name) {
+        return ReplicatedQueue.open(node, name, QueueSettings.of(PayloadCodec.BYTES));
+    }
 }

@@ -5,17 +5,18 @@
 package io.totemic.queue;
 
 import io.totemic.annotation.DoNotImplement;
+
 /** A job that has failed too often, or could not be decoded. It stays until it is retried or cancelled. */
 @DoNotImplement
 public interface DeadJob<T> {
 
-String id();
+    String id();
 
-/** Decodes the value, and throws if that fails. */
-T value();
+    /** Decodes the value, and throws if that fails. */
+    T value();
 
-int attempts();
+    int attempts();
 
-/** Why the last attempt has failed, in at most 200 characters; empty if the queue was full. */
-String error();
+    /** Why the last attempt has failed, in at most 200 characters; empty if the queue was full. */
+    String error();
 }

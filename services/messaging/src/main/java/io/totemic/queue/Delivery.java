@@ -6,11 +6,12 @@ package io.totemic.queue;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.core.Bytes;
-import io.totemic.queue.core.JobClaim;
-import java.util.concurrent.CompletionStage;
 import io.totemic.queue.core.Ending;
+import io.totemic.queue.core.JobClaim;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+
 /**
  * An encoded job with its consumer.
  *
@@ -18,17 +19,28 @@ import java.util.function.LongSupplier;
  *     other end, and completes on a thread that must not be held up.
  */
 @InternalApi
-public record Delivery(JobClaim claim, Bytes value, int attempt, long dueMs, LongSupplier skipped, CompletableFuture<Boolean> verdict, Line line) {
+public record Delivery(
+        JobClaim claim,
+        Bytes value,
+        int attempt,
+        long dueMs,
+        LongSupplier skipped,
+        CompletableFuture<Boolean> verdict,
+        Line line) {
 
-/** The way back to the queue. */
-public interface Line {
-/** Called exactly once, also after a loss, because the slot is taken until then. */
-void end(JobClaim claim, Ending ending, String error);
+    /** The way back to the queue. */
+    public interface Line {
+        /** Called exactly once, also after a loss, because the slot is taken until then. */
+        void end(JobClaim claim, Ending ending, String error);
 
-CompletionStage<Boolean> extend(JobClaim claim, int seconds);
-}
+        CompletionStage<Boolean> extend(JobClaim claim, int seconds);
+    }
 
-public void end(final Ending ending, final String error) { line.end(claim, ending, error); }
+    public void end(final Ending ending, final String error) {
+        line.end(claim, ending, error);
+    }
 
-public boolean isLost() { return !verdict.getNow(true); }
+    public boolean isLost() {
+        return !verdict.getNow(true);
+    }
 }

@@ -4,85 +4,120 @@
  */
 package io.totemic.queue;
 
-import java.util.SortedSet;
-import io.totemic.budget.StateLimit;
-import io.totemic.queue.core.Phase;
-import io.totemic.replicated.core.Timed;
-import io.totemic.queue.core.QueueResult;
-import io.totemic.replicated.TimedMachine;
-import io.totemic.protocol.group.GroupMember;
-import io.totemic.queue.core.QueueState;
-import io.totemic.replicated.InspectableMachine;
-import io.totemic.queue.core.JobTable;
-import java.util.Optional;
-import io.totemic.queue.core.Transition;
-import io.totemic.queue.core.QueueCommand;
-import io.totemic.replicated.Place;
-import io.totemic.inspection.Content;
-import io.totemic.budget.Footprint;
 import io.totemic.PayloadCodec;
+import io.totemic.budget.Footprint;
+import io.totemic.budget.StateLimit;
+import io.totemic.inspection.Content;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.queue.core.JobTable;
+import io.totemic.queue.core.Phase;
+import io.totemic.queue.core.QueueCommand;
+import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Transition;
+import io.totemic.replicated.InspectableMachine;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.TimedMachine;
+import io.totemic.replicated.core.Timed;
+import java.util.Optional;
+import java.util.SortedSet;
+
 /** {@link QueueState} as a replicated state machine. {@code values} decodes jobs for operators. */
-record QueueMachine(StateLimit limit, PayloadCodec<?> values) implements InspectableMachine<QueueState, QueueCommand, QueueResult>, TimedMachine<QueueState, QueueCommand, QueueResult> {
+record QueueMachine(StateLimit limit, PayloadCodec<?> values)
+        implements InspectableMachine<QueueState, QueueCommand, QueueResult>,
+                TimedMachine<QueueState, QueueCommand, QueueResult> {
 
-@Override
-public QueueState initialState() { return QueueState.EMPTY; }
+    @Override
+    public QueueState initialState() {
+        return QueueState.EMPTY;
+    }
 
-@Override
-public Applied<QueueState, QueueResult> apply(final QueueState state, final QueueCommand command, final GroupMember sender, final Place place) {
-final Transition step = new Transition(state, place);
-final QueueResult result = step.apply(command, sender);
-return new Applied<>(step.finish(), result);
-}
+    @Override
+    public Applied<QueueState, QueueResult> apply(
+            final QueueState state, final QueueCommand command, final GroupMember sender, final Place place) {
+        final Transition step = new Transition(state, place);
+        final QueueResult result = step.apply(command, sender);
+        return new Applied<>(step.finish(), result);
+    }
 
-@Override
-public QueueState retain(final QueueState state, final SortedSet<GroupMember> stayed, final Place place) {
-final Transition step = new Transition(state, place);
-step.retain(stayed);
-return step.finish();
-}
+    @Override
+    public QueueState retain(final QueueState state, final SortedSet<GroupMember> stayed, final Place place) {
+        final Transition step = new Transition(state, place);
+        step.retain(stayed);
+        return step.finish();
+    }
 
-@Override
-public Timed timeOf(final QueueState state) { return state; }
+    @Override
+    public Timed timeOf(final QueueState state) {
+        return state;
+    }
 
-@Override
-public QueueCommand tick(final long number) { return new QueueCommand.Tick(number); }
+    @Override
+    public QueueCommand tick(final long number) {
+        return new QueueCommand.Tick(number);
+    }
 
-@Override
-public boolean hasCounted(final QueueResult result) { return result.isAccepted(); }
+    @Override
+    public boolean hasCounted(final QueueResult result) {
+        return result.isAccepted();
+    }
 
-@Override
-public Footprint footprintOf(final QueueState state) {
-final JobTable jobs = state.jobs();
-return new Footprint(Footprint.Kind.QUEUE, jobs.bytes() + uncountedBytes(state), jobs.bytes(), limit.ownBytes(), jobs.byId().size());
-}
+    @Override
+    public Footprint footprintOf(final QueueState state) {
+        final JobTable jobs = state.jobs();
+        return new Footprint(
+                Footprint.Kind.QUEUE,
+                jobs.bytes() + uncountedBytes(state),
+                jobs.bytes(),
+                limit.ownBytes(),
+                jobs.byId().size());
+    }
 
-long uncountedBytes(final QueueState state) { return state.consumerBytes() + limit.budget().bytesOf(state.jobs().padding()); }
+    long uncountedBytes(final QueueState state) {
+        return state.consumerBytes() + limit.budget().bytesOf(state.jobs().padding());
+    }
 
-static JobCounts countsOf(final JobTable jobs) {
-final int ready = jobs.in(Phase.READY).size();
-final int claimed = jobs.in(Phase.CLAIMED).size();
-final int dead = jobs.in(Phase.DEAD).size();
-return new JobCounts(jobs.byId().size() - ready - claimed - dead, ready, claimed, dead);
-}
+    static JobCounts countsOf(final JobTable jobs) {
+        final int ready = jobs.in(Phase.READY).size();
+        final int claimed = jobs.in(Phase.CLAIMED).size();
+        final int dead = jobs.in(Phase.DEAD).size();
+        return new JobCounts(jobs.byId().size() - ready - claimed - dead, ready, claimed, dead);
+    }
 
-@Override
-public Content contentOf(final QueueState state) {
-final JobTable jobs = state.jobs();
-final JobCounts counts = countsOf(jobs);
-return new Content.Jobs(counts.waiting(), counts.ready(), counts.claimed(), counts.dead(), state.consumers().byId().size(), jobs.bytes(),
-from -> jobs.byId().tailMap(from).values().stream().map(this::describe),
-from -> jobs.from(Phase.DEAD, 0, from).stream().map(this::describe));
-}
+    @Override
+    public Content contentOf(final QueueState state) {
+        final JobTable jobs = state.jobs();
+        final JobCounts counts = countsOf(jobs);
+        return new Content.Jobs(
+                counts.waiting(),
+                counts.ready(),
+                counts.claimed(),
+                counts.dead(),
+                state.consumers().byId().size(),
+                jobs.bytes(),
+                from -> jobs.byId().tailMap(from).values().stream().map(this::describe),
+                from -> jobs.from(Phase.DEAD, 0, from).stream().map(this::describe));
+    }
 
-private Content.QueuedJob describe(final StoredJob job) {
-final String state = switch (job.phase()) {
-case DELAYED, TIMED, STARTING, UNPLANNED -> "waiting";
-case READY -> "ready";
-case CLAIMED -> "claimed";
-case DEAD -> "dead";
-};
-return new Content.QueuedJob(job.id(), state, () -> values.decode(job.value().content().clone()), job.value().length(), job.attempts(), job.dueMs(), job.error(),
-Optional.ofNullable(job.repetition()).map(StoredJob.Repetition::schedule), Optional.ofNullable(job.holder()).map(holder -> holder.consumer().replica().node()));
-}
+    private Content.QueuedJob describe(final StoredJob job) {
+        final String state =
+                switch (job.phase()) {
+                    case DELAYED, TIMED, STARTING, UNPLANNED -> "waiting";
+                    case READY -> "ready";
+                    case CLAIMED -> "claimed";
+                    case DEAD -> "dead";
+                };
+        return new Content.QueuedJob(
+                job.id(),
+                state,
+                () -> values.decode(job.value().content().clone()),
+                job.value().length(),
+                job.attempts(),
+                job.dueMs(),
+                job.error(),
+                Optional.ofNullable(job.repetition()).map(StoredJob.Repetition::schedule),
+                Optional.ofNullable(job.holder())
+                        .map(holder -> holder.consumer().replica().node()));
+    }
 }

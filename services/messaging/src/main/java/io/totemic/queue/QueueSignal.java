@@ -5,44 +5,45 @@
 package io.totemic.queue;
 
 import io.totemic.protocol.QuorumStatus;
-import io.totemic.queue.core.QueueResult;
-import io.totemic.protocol.QuorumVerdict;
-import java.util.Optional;
-import io.totemic.queue.core.RetryPolicy;
-import io.totemic.queue.core.JobClaim;
-import java.util.function.Consumer;
 import io.totemic.queue.core.Ending;
+import io.totemic.queue.core.JobClaim;
 import io.totemic.queue.core.QueueCommand;
+import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.core.RetryPolicy;
+import java.util.Optional;
+import java.util.function.Consumer;
+
 /** The messages of a {@link QueueActor}. */
 sealed interface QueueSignal {
 
-/** The state, the clock or the handlers may have changed. */
-record Review() implements QueueSignal {}
+    /** The state, the clock or the handlers may have changed. */
+    record Review() implements QueueSignal {}
 
-record Consume(long consumer, int slots, RetryPolicy policy, Consumer<Delivery> receiver, Runnable onOver) implements QueueSignal {}
+    record Consume(long consumer, int slots, RetryPolicy policy, Consumer<Delivery> receiver, Runnable onOver)
+            implements QueueSignal {}
 
-record Resize(long consumer, int slots) implements QueueSignal {}
+    record Resize(long consumer, int slots) implements QueueSignal {}
 
-record Unsubscribe(long consumer) implements QueueSignal {}
+    record Unsubscribe(long consumer) implements QueueSignal {}
 
-record Handled(long consumer, JobClaim claim, Ending ending, String error) implements QueueSignal {}
+    record Handled(long consumer, JobClaim claim, Ending ending, String error) implements QueueSignal {}
 
-/** The result is empty if the command was not confirmed. */
-record Answered(QueueCommand command, Optional<QueueResult> result) implements QueueSignal {}
+    /** The result is empty if the command was not confirmed. */
+    record Answered(QueueCommand command, Optional<QueueResult> result) implements QueueSignal {}
 
-record VerdictReceived(QuorumStatus verdict) implements QueueSignal {}
+    record VerdictReceived(QuorumStatus verdict) implements QueueSignal {}
 
-record ClockDue() implements QueueSignal {}
+    record ClockDue() implements QueueSignal {}
 
-/** The replica has not served for longer than a change of the ring takes. */
-record CutOff() implements QueueSignal {}
+    /** The replica has not served for longer than a change of the ring takes. */
+    record CutOff() implements QueueSignal {}
 
-record Leaving() implements QueueSignal {}
+    record Leaving() implements QueueSignal {}
 
-record Close() implements QueueSignal {}
+    record Close() implements QueueSignal {}
 
-/** Handlers have had their time to finish. */
-record Overdue() implements QueueSignal {}
+    /** Handlers have had their time to finish. */
+    record Overdue() implements QueueSignal {}
 
-record Stopped() implements QueueSignal {}
+    record Stopped() implements QueueSignal {}
 }

@@ -4,27 +4,30 @@
  */
 package io.totemic.queue;
 
-import java.util.Objects;
-import io.totemic.TotemicNode;
 import io.totemic.PayloadCodec;
+import io.totemic.TotemicNode;
 import io.totemic.spi.NodeServices;
+import java.util.Objects;
+
 /** Opens a {@link WorkQueue} with settings of your own, on a real or a simulated node. */
 public final class ReplicatedQueue {
 
-private ReplicatedQueue() {}
+    private ReplicatedQueue() {}
 
-/**
- * Opens the queue of this name. Open it once, and on each node that is no keeper.
- *
- * @throws IllegalArgumentException if the name has more than 114 bytes
- * @throws IllegalStateException if the queue is open on this node already
- */
-public static <T> WorkQueue<T> open(final TotemicNode node, final String name, final QueueSettings<T> settings) {
-final PayloadCodec<T> codec = settings.codec.apply(node);
-final NodeServices services = node.services();
-final String group = ProxyQueue.groupOf(Objects.requireNonNull(name, "name"));
-final ProxyQueue queue = services.resources().openers().open(group, () -> new ProxyQueue(node, group, settings, codec), ProxyQueue::isClosed);
-services.resources().openStates().add(group, queue, queue.whenStopped());
-return new TypedQueue<>(name, queue, codec, services.callbacks(), services.handlers());
-}
+    /**
+     * Opens the queue of this name. Open it once, and on each node that is no keeper.
+     *
+     * @throws IllegalArgumentException if the name has more than 114 bytes
+     * @throws IllegalStateException if the queue is open on this node already
+     */
+    public static <T> WorkQueue<T> open(final TotemicNode node, final String name, final QueueSettings<T> settings) {
+        final PayloadCodec<T> codec = settings.codec.apply(node);
+        final NodeServices services = node.services();
+        final String group = ProxyQueue.groupOf(Objects.requireNonNull(name, "name"));
+        final ProxyQueue queue = services.resources()
+                .openers()
+                .open(group, () -> new ProxyQueue(node, group, settings, codec), ProxyQueue::isClosed);
+        services.resources().openStates().add(group, queue, queue.whenStopped());
+        return new TypedQueue<>(name, queue, codec, services.callbacks(), services.handlers());
+    }
 }

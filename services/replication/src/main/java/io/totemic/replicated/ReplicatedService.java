@@ -103,18 +103,22 @@ public final class ReplicatedService<S, C, R> {
     }
 
     /** The first half of closing, after which the service can still {@link #submit}. False if it was done before. */
-public boolean refuseCalls() { return refuse(RepeatingActor.STOPPED); }
+    public boolean refuseCalls() {
+        return refuse(RepeatingActor.STOPPED);
+    }
 
-private boolean refuse(final ServiceEnd reason) {
-final boolean isFirst = calls.refuse(reason);
-if (isFirst) { onClose.run(); }
-return isFirst;
-}
+    private boolean refuse(final ServiceEnd reason) {
+        final boolean isFirst = calls.refuse(reason);
+        if (isFirst) {
+            onClose.run();
+        }
+        return isFirst;
+    }
 
-private void end(final ServiceEnd reason) {
-refuse(reason);
-actor.tell(new ReplicaSignal.Close<>());
-}
+    private void end(final ServiceEnd reason) {
+        refuse(reason);
+        actor.tell(new ReplicaSignal.Close<>());
+    }
 
     private <T> CompletionStage<Answer<T>> call(
             final long bytes, final BiFunction<Reply<?>, Consumer<Answer<T>>, Command<S, C, R>> message) {

@@ -62,7 +62,7 @@ public final class SimulatedCluster {
     private final SplittableRandom random;
     private final List<Consumer<NodeId>> onStarted = new ArrayList<>();
     private final ClientNetwork clients = new ClientNetwork(this);
-private final WallClocks wallClocks = new WallClocks(this);
+    private final WallClocks wallClocks = new WallClocks(this);
 
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
@@ -70,7 +70,7 @@ private final WallClocks wallClocks = new WallClocks(this);
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
         onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
-onStarted.add(clients::onStarted);
+        onStarted.add(clients::onStarted);
         run.onStarted(node -> List.copyOf(onStarted).forEach(action -> action.accept(node)));
     }
 
@@ -80,9 +80,11 @@ onStarted.add(clients::onStarted);
     }
 
     /** The time of day on the nodes. */
-public WallClocks wallClocks() { return wallClocks; }
+    public WallClocks wallClocks() {
+        return wallClocks;
+    }
 
-/** The seed of this run. */
+    /** The seed of this run. */
     public long seed() {
         return seed;
     }

@@ -30,6 +30,7 @@ final class ServiceProtocolsTest {
         lock       | LockTable$Command              | LockTableActor
         lock       | DistributedLock$Command        | LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
+        queue      | QueueSignal                    | QueueActor
         gateway    | GatewaySignal                  | GatewayActor
         keeper     | KeeperActor$Command            | KeeperActor
             members    | Members$Command                | MembersActor
@@ -64,6 +65,8 @@ final class ServiceProtocolsTest {
                         "ForClient",
                         "Attach",
                         "CallGrowing",
+                        "CallDraft",
+                        "Abandoned",
                         "CallDestroy",
                         "Close");
     }

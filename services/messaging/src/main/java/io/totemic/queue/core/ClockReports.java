@@ -8,6 +8,7 @@ import io.totemic.protocol.NodeId;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import org.pcollections.TreePMap;
+
 /**
  * What the replicas have last said of their wall clocks. No single clock decides anything.
  *
@@ -15,48 +16,63 @@ import org.pcollections.TreePMap;
  */
 public record ClockReports(TreePMap<NodeId, Reading> byNode, int majority) {
 
-public static final ClockReports NONE = new ClockReports(TreePMap.empty(), 1);
+    public static final ClockReports NONE = new ClockReports(TreePMap.empty(), 1);
 
-/** Two clocks that differ by no more than this confirm each other. */
-private static final long CLOSE_MS = 2_000;
+    /** Two clocks that differ by no more than this confirm each other. */
+    private static final long CLOSE_MS = 2_000;
 
-/** A report, and the sequence number at which it was applied. */
-public record Reading(long ms, long sequence) {}
+    /** A report, and the sequence number at which it was applied. */
+    public record Reading(long ms, long sequence) {}
 
-public ClockReports { majority = Math.max(1, majority); }
+    public ClockReports {
+        majority = Math.max(1, majority);
+    }
 
-/** The latest instant that a majority of the clocks has passed. */
-OptionalLong passedMs() {
-if (byNode.size() < majority) { return OptionalLong.empty(); }
-final long[] all = sortedSince(Long.MIN_VALUE);
-return all.length < majority ? OptionalLong.empty() : OptionalLong.of(all[all.length - majority]);
-}
+    /** The latest instant that a majority of the clocks has passed. */
+    OptionalLong passedMs() {
+        if (byNode.size() < majority) {
+            return OptionalLong.empty();
+        }
+        final long[] all = sortedSince(Long.MIN_VALUE);
+        return all.length < majority ? OptionalLong.empty() : OptionalLong.of(all[all.length - majority]);
+    }
 
-/**
- * About the time at this sequence number. A slow clock must not move it either, so it is the median of three or more
- * later reports. Fewer reports count only if they agree.
- */
-OptionalLong estimateAfter(final long sequence) {
-final long[] later = sortedSince(sequence);
-return later.length >= majority && (later.length > 2 || later[later.length - 1] - later[0] <= CLOSE_MS)
-? OptionalLong.of(later[later.length / 2]) : OptionalLong.empty();
-}
+    /**
+     * About the time at this sequence number. A slow clock must not move it either, so it is the median of three or more
+     * later reports. Fewer reports count only if they agree.
+     */
+    OptionalLong estimateAfter(final long sequence) {
+        final long[] later = sortedSince(sequence);
+        return later.length >= majority && (later.length > 2 || later[later.length - 1] - later[0] <= CLOSE_MS)
+                ? OptionalLong.of(later[later.length / 2])
+                : OptionalLong.empty();
+    }
 
-private long[] sortedSince(final long sequence) {
-return byNode.values().stream().filter(reading -> reading.sequence > sequence).mapToLong(Reading::ms).sorted().toArray();
-}
+    private long[] sortedSince(final long sequence) {
+        return byNode.values().stream()
+                .filter(reading -> reading.sequence > sequence)
+                .mapToLong(Reading::ms)
+                .sorted()
+                .toArray();
+    }
 
-/** In how many milliseconds this node must report its clock; empty if no job waits for that. */
-public OptionalLong untilReportMs(final JobTable jobs, final NodeId node, final long nowMs) {
-final Reading last = byNode.get(node);
-if (last != null && last.ms > nowMs) {
-// The clock was set back, so the report must no longer count.
-return OptionalLong.of(0);
-}
-if (!jobs.in(Phase.STARTING).isEmpty() && (last == null || last.sequence < jobs.in(Phase.STARTING).last().rank() || nowMs - last.ms >= CLOSE_MS / 2)) {
-return OptionalLong.of(0);
-}
-final SortedSet<StoredJob> later = last == null ? jobs.in(Phase.TIMED) : jobs.from(Phase.TIMED, last.ms + 1, "");
-return later.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Math.max(nowMs, later.first().rank()) - nowMs);
-}
+    /** In how many milliseconds this node must report its clock; empty if no job waits for that. */
+    public OptionalLong untilReportMs(final JobTable jobs, final NodeId node, final long nowMs) {
+        final Reading last = byNode.get(node);
+        if (last != null && last.ms > nowMs) {
+            // The clock was set back, so the report must no longer count.
+            return OptionalLong.of(0);
+        }
+        if (!jobs.in(Phase.STARTING).isEmpty()
+                && (last == null
+                        || last.sequence < jobs.in(Phase.STARTING).last().rank()
+                        || nowMs - last.ms >= CLOSE_MS / 2)) {
+            return OptionalLong.of(0);
+        }
+        final SortedSet<StoredJob> later =
+                last == null ? jobs.in(Phase.TIMED) : jobs.from(Phase.TIMED, last.ms + 1, "");
+        return later.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(nowMs, later.first().rank()) - nowMs);
+    }
 }

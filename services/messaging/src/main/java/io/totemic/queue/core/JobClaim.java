@@ -5,5 +5,6 @@
 package io.totemic.queue.core;
 
 import io.totemic.replicated.Place;
+
 /** One claim of one job. */
 public record JobClaim(String id, Place token) {}

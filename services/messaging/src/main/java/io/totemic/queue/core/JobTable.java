@@ -4,67 +4,88 @@
  */
 package io.totemic.queue.core;
 
-import java.util.SortedMap;
 import io.totemic.budget.core.Padding;
-import org.pcollections.TreePMap;
-import java.util.SortedSet;
-import org.pcollections.TreePSet;
 import java.util.EnumMap;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
 /** The jobs of a queue, by id and by phase. Immutable; each operation takes logarithmic time. */
 public final class JobTable {
 
-public static final JobTable EMPTY = new JobTable(TreePMap.empty(), new EnumMap<>(Phase.class), 0, Padding.NONE);
+    public static final JobTable EMPTY = new JobTable(TreePMap.empty(), new EnumMap<>(Phase.class), 0, Padding.NONE);
 
-private static final TreePSet<StoredJob> NO_JOBS = TreePSet.empty(StoredJob.BY_RANK);
+    private static final TreePSet<StoredJob> NO_JOBS = TreePSet.empty(StoredJob.BY_RANK);
 
-private final TreePMap<String, StoredJob> byId;
-private final EnumMap<Phase, TreePSet<StoredJob>> byPhase;
-private final long bytes;
-private final Padding padding;
+    private final TreePMap<String, StoredJob> byId;
+    private final EnumMap<Phase, TreePSet<StoredJob>> byPhase;
+    private final long bytes;
+    private final Padding padding;
 
-private JobTable(final TreePMap<String, StoredJob> byId, final EnumMap<Phase, TreePSet<StoredJob>> byPhase, final long bytes, final Padding padding) {
-this.byId = byId; this.byPhase = byPhase; this.bytes = bytes; this.padding = padding;
-}
+    private JobTable(
+            final TreePMap<String, StoredJob> byId,
+            final EnumMap<Phase, TreePSet<StoredJob>> byPhase,
+            final long bytes,
+            final Padding padding) {
+        this.byId = byId;
+        this.byPhase = byPhase;
+        this.bytes = bytes;
+        this.padding = padding;
+    }
 
-public SortedMap<String, StoredJob> byId() { return byId; }
+    public SortedMap<String, StoredJob> byId() {
+        return byId;
+    }
 
-/** Sorted by rank, and then by id. */
-public TreePSet<StoredJob> in(final Phase phase) { return byPhase.getOrDefault(phase, NO_JOBS); }
+    /** Sorted by rank, and then by id. */
+    public TreePSet<StoredJob> in(final Phase phase) {
+        return byPhase.getOrDefault(phase, NO_JOBS);
+    }
 
-/** The jobs of a phase from this rank and id on. */
-public SortedSet<StoredJob> from(final Phase phase, final long rank, final String id) {
-return in(phase).tailSet(StoredJob.position(rank, id), true);
-}
+    /** The jobs of a phase from this rank and id on. */
+    public SortedSet<StoredJob> from(final Phase phase, final long rank, final String id) {
+        return in(phase).tailSet(StoredJob.position(rank, id), true);
+    }
 
-/** The first job of a phase if its rank is at most {@code rank}, else null. */
-StoredJob firstUpTo(final Phase phase, final long rank) {
-final StoredJob first = in(phase).isEmpty() ? null : in(phase).first();
-return first == null || first.rank() > rank ? null : first;
-}
+    /** The first job of a phase if its rank is at most {@code rank}, else null. */
+    StoredJob firstUpTo(final Phase phase, final long rank) {
+        final StoredJob first = in(phase).isEmpty() ? null : in(phase).first();
+        return first == null || first.rank() > rank ? null : first;
+    }
 
-public long bytes() { return bytes; }
+    public long bytes() {
+        return bytes;
+    }
 
-public Padding padding() { return padding; }
+    public Padding padding() {
+        return padding;
+    }
 
-/** With this job in place of any with its id. */
-public JobTable with(final StoredJob job) { return replace(byId.get(job.id()), job, byId.plus(job.id(), job)); }
+    /** With this job in place of any with its id. */
+    public JobTable with(final StoredJob job) {
+        return replace(byId.get(job.id()), job, byId.plus(job.id(), job));
+    }
 
-JobTable without(final StoredJob job) { return replace(job, null, byId.minus(job.id())); }
+    JobTable without(final StoredJob job) {
+        return replace(job, null, byId.minus(job.id()));
+    }
 
-private JobTable replace(final StoredJob before, final StoredJob after, final TreePMap<String, StoredJob> nextById) {
-final EnumMap<Phase, TreePSet<StoredJob>> next = new EnumMap<>(byPhase);
-long nextBytes = bytes;
-Padding nextPadding = padding;
-if (before != null) {
-next.put(before.phase(), in(before.phase()).minus(before));
-nextBytes -= before.bytes();
-nextPadding = nextPadding.minus(before.value().length());
-}
-if (after != null) {
-next.put(after.phase(), next.getOrDefault(after.phase(), NO_JOBS).plus(after));
-nextBytes += after.bytes();
-nextPadding = nextPadding.plus(after.value().length());
-}
-return new JobTable(nextById, next, nextBytes, nextPadding);
-}
+    private JobTable replace(
+            final StoredJob before, final StoredJob after, final TreePMap<String, StoredJob> nextById) {
+        final EnumMap<Phase, TreePSet<StoredJob>> next = new EnumMap<>(byPhase);
+        long nextBytes = bytes;
+        Padding nextPadding = padding;
+        if (before != null) {
+            next.put(before.phase(), in(before.phase()).minus(before));
+            nextBytes -= before.bytes();
+            nextPadding = nextPadding.minus(before.value().length());
+        }
+        if (after != null) {
+            next.put(after.phase(), next.getOrDefault(after.phase(), NO_JOBS).plus(after));
+            nextBytes += after.bytes();
+            nextPadding = nextPadding.plus(after.value().length());
+        }
+        return new JobTable(nextById, next, nextBytes, nextPadding);
+    }
 }

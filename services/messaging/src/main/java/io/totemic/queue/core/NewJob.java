@@ -5,6 +5,7 @@
 package io.totemic.queue.core;
 
 import io.totemic.map.core.Bytes;
+
 /**
  * A job as its producer describes it.
  *
@@ -15,24 +16,27 @@ import io.totemic.map.core.Bytes;
  */
 public record NewJob(String id, Bytes value, int delayS, Long atMs, String schedule) {
 
-public static final int VALUE_BYTES_MAX = 1024 * 1024;
-public static final int TEXT_MAX = 200;
+    public static final int VALUE_BYTES_MAX = 1024 * 1024;
+    public static final int TEXT_MAX = 200;
 
-/** The ids that the queue chooses begin with this. */
-static final String OWN = ":";
+    /** The ids that the queue chooses begin with this. */
+    static final String OWN = ":";
 
-public NewJob {
-if (id != null && (id.isEmpty() || id.length() > TEXT_MAX || id.startsWith(OWN))) {
-throw new IllegalArgumentException("the id of a job must have 1 to " + TEXT_MAX + " characters, and not begin with " + OWN);
-}
-if (value == null || value.length() > VALUE_BYTES_MAX) {
-throw new IllegalArgumentException("a job must have a value of at most " + VALUE_BYTES_MAX + " bytes");
-}
-if (delayS < 0 || (delayS > 0 ? 1 : 0) + (atMs == null ? 0 : 1) + (schedule == null ? 0 : 1) > 1) {
-throw new IllegalArgumentException("a job can have only one of a positive delay, an instant and a schedule");
-}
-if (schedule != null && (id == null || schedule.length() > TEXT_MAX)) {
-throw new IllegalArgumentException("a repeated job needs an id, and a schedule of at most " + TEXT_MAX + " characters");
-}
-}
+    public NewJob {
+        if (id != null && (id.isEmpty() || id.length() > TEXT_MAX || id.startsWith(OWN))) {
+            throw new IllegalArgumentException(
+                    "the id of a job must have 1 to " + TEXT_MAX + " characters, and not begin with " + OWN);
+        }
+        if (value == null || value.length() > VALUE_BYTES_MAX) {
+            throw new IllegalArgumentException("a job must have a value of at most " + VALUE_BYTES_MAX + " bytes");
+        }
+        if (delayS < 0 || (delayS > 0 ? 1 : 0) + (atMs == null ? 0 : 1) + (schedule == null ? 0 : 1) > 1) {
+            throw new IllegalArgumentException(
+                    "a job can have only one of a positive delay, an instant and a schedule");
+        }
+        if (schedule != null && (id == null || schedule.length() > TEXT_MAX)) {
+            throw new IllegalArgumentException(
+                    "a repeated job needs an id, and a schedule of at most " + TEXT_MAX + " characters");
+        }
+    }
 }

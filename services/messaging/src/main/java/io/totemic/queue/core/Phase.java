@@ -6,18 +6,18 @@ package io.totemic.queue.core;
 
 /** Where a job is in its life, and what its {@link StoredJob#rank} means there. */
 public enum Phase {
-/** Waits for the tick with that number. */
-DELAYED,
-/** Waits for that instant, in milliseconds since 1970. */
-TIMED,
-/** A new schedule, which waits for clock reports with later sequence numbers to know when it begins. */
-STARTING,
-/** A repeated job that waits for a replica to compute its next instant. The rank is a sequence number. */
-UNPLANNED,
-/** Waits for a consumer. The rank is the sequence number at which the job became ready. */
-READY,
-/** A consumer has the job until the tick with that number. */
-CLAIMED,
-/** The job has failed too often. All ranks are 0, so that dead jobs are sorted by their ids. */
-DEAD
+    /** Waits for the tick with that number. */
+    DELAYED,
+    /** Waits for that instant, in milliseconds since 1970. */
+    TIMED,
+    /** A new schedule, which waits for clock reports with later sequence numbers to know when it begins. */
+    STARTING,
+    /** A repeated job that waits for a replica to compute its next instant. The rank is a sequence number. */
+    UNPLANNED,
+    /** Waits for a consumer. The rank is the sequence number at which the job became ready. */
+    READY,
+    /** A consumer has the job until the tick with that number. */
+    CLAIMED,
+    /** The job has failed too often. All ranks are 0, so that dead jobs are sorted by their ids. */
+    DEAD
 }

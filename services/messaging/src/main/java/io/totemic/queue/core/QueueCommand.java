@@ -5,46 +5,47 @@
 package io.totemic.queue.core;
 
 import java.util.List;
+
 /** What the replicas of a queue apply in one order. */
 public sealed interface QueueCommand {
 
-/**
- * Adds a job, unless its id is taken or the queue would exceed the limit.
- *
- * @param sentMs the sender's wall clock, on which nothing depends but what a handler is told
- */
-record Put(NewJob job, long limitBytes, int spareTicks, long sentMs) implements QueueCommand {}
+    /**
+     * Adds a job, unless its id is taken or the queue would exceed the limit.
+     *
+     * @param sentMs the sender's wall clock, on which nothing depends but what a handler is told
+     */
+    record Put(NewJob job, long limitBytes, int spareTicks, long sentMs) implements QueueCommand {}
 
-record Cancel(String id) implements QueueCommand {}
+    record Cancel(String id) implements QueueCommand {}
 
-/** Makes a dead job ready. */
-record Retry(String id) implements QueueCommand {}
+    /** Makes a dead job ready. */
+    record Retry(String id) implements QueueCommand {}
 
-/** A consumer of the sender takes so many jobs at a time. The end of one that is leaving costs no attempt. */
-record Offer(long consumer, int slots, boolean isLeaving, RetryPolicy policy) implements QueueCommand {}
+    /** A consumer of the sender takes so many jobs at a time. The end of one that is leaving costs no attempt. */
+    record Offer(long consumer, int slots, boolean isLeaving, RetryPolicy policy) implements QueueCommand {}
 
-/** Removes a consumer of the sender, and takes its jobs back. */
-record Withdraw(long consumer) implements QueueCommand {}
+    /** Removes a consumer of the sender, and takes its jobs back. */
+    record Withdraw(long consumer) implements QueueCommand {}
 
-record Settle(List<Settlement> settlements) implements QueueCommand {}
+    record Settle(List<Settlement> settlements) implements QueueCommand {}
 
-/** The claim lasts at least so long from now. */
-record Extend(JobClaim claim, int ticks) implements QueueCommand {}
+    /** The claim lasts at least so long from now. */
+    record Extend(JobClaim claim, int ticks) implements QueueCommand {}
 
-/** The sender's wall clock, and how many such reports are a majority. */
-record ReportClock(long nowMs, int majority) implements QueueCommand {}
+    /** The sender's wall clock, and how many such reports are a majority. */
+    record ReportClock(long nowMs, int majority) implements QueueCommand {}
 
-/** The next instants of repeated jobs. All replicas send them, and the first one counts. */
-record Plan(List<Occurrence> occurrences) implements QueueCommand {}
+    /** The next instants of repeated jobs. All replicas send them, and the first one counts. */
+    record Plan(List<Occurrence> occurrences) implements QueueCommand {}
 
-record Tick(long number) implements QueueCommand {}
+    record Tick(long number) implements QueueCommand {}
 
-record Settlement(JobClaim claim, Ending ending, String error) {
-public Settlement {
-error = error.substring(0, Math.min(error.length(), NewJob.TEXT_MAX));
-}
-}
+    record Settlement(JobClaim claim, Ending ending, String error) {
+        public Settlement {
+            error = error.substring(0, Math.min(error.length(), NewJob.TEXT_MAX));
+        }
+    }
 
-/** Counts only while the job is unplanned with this rank. */
-record Occurrence(String id, long rank, long atMs) {}
+    /** Counts only while the job is unplanned with this rank. */
+    record Occurrence(String id, long rank, long atMs) {}
 }

@@ -4,20 +4,25 @@
  */
 package io.totemic.queue.core;
 
-import java.util.List;
 import io.totemic.replicated.Place;
+import java.util.List;
+
 /** What has become of a {@link QueueCommand}. */
 public sealed interface QueueResult {
 
-record Added(Place place) implements QueueResult {}
+    record Added(Place place) implements QueueResult {}
 
-/** Nothing was added, because the queue would have had this size. */
-record Full(long bytes) implements QueueResult {}
+    /** Nothing was added, because the queue would have had this size. */
+    record Full(long bytes) implements QueueResult {}
 
-/** Whether the command has had an effect, or each of its settlements. */
-record Accepted(List<Boolean> each) implements QueueResult {}
+    /** Whether the command has had an effect, or each of its settlements. */
+    record Accepted(List<Boolean> each) implements QueueResult {}
 
-static QueueResult of(final boolean isAccepted) { return new Accepted(List.of(isAccepted)); }
+    static QueueResult of(final boolean isAccepted) {
+        return new Accepted(List.of(isAccepted));
+    }
 
-default boolean isAccepted() { return equals(of(true)); }
+    default boolean isAccepted() {
+        return equals(of(true));
+    }
 }

@@ -4,13 +4,14 @@
  */
 package io.totemic.queue.core;
 
-import java.util.Optional;
-import java.util.Map;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /**
  * One consumer on its own node. It compares its handlers with each state that the replica shows, so it needs no event
  * and may skip states.
@@ -27,111 +28,148 @@ import java.util.List;
  */
 public final class Worker {
 
-/** What a worker has its actor do. */
-public interface Effects {
-void start(StoredJob job);
+    /** What a worker has its actor do. */
+    public interface Effects {
+        void start(StoredJob job);
 
-void lose(JobClaim claim);
+        void lose(JobClaim claim);
 
-/** Has the settlement applied, after any announcement, and then calls {@link #onSettled}. */
-void settle(QueueCommand.Settlement settlement);
+        /** Has the settlement applied, after any announcement, and then calls {@link #onSettled}. */
+        void settle(QueueCommand.Settlement settlement);
 
-/** Sends the command, and calls {@link #onAnnounced} whatever becomes of it. */
-void announce(QueueCommand command);
-}
+        /** Sends the command, and calls {@link #onAnnounced} whatever becomes of it. */
+        void announce(QueueCommand command);
+    }
 
-private enum Stage { RUNNING, LOST, SETTLING }
+    private enum Stage {
+        RUNNING,
+        LOST,
+        SETTLING
+    }
 
-private final long number;
-private final RetryPolicy policy;
-private final Effects out;
-private final Map<JobClaim, Stage> stages = new LinkedHashMap<>();
-private int slots;
-private int handlers;
-private boolean isAnnouncing;
-private boolean isClosed;
-private boolean isRegistered;
+    private final long number;
+    private final RetryPolicy policy;
+    private final Effects out;
+    private final Map<JobClaim, Stage> stages = new LinkedHashMap<>();
+    private int slots;
+    private int handlers;
+    private boolean isAnnouncing;
+    private boolean isClosed;
+    private boolean isRegistered;
 
-public Worker(final long number, final int slots, final RetryPolicy policy, final Effects out) {
-this.number = number; this.slots = slots; this.policy = policy; this.out = out;
-}
+    public Worker(final long number, final int slots, final RetryPolicy policy, final Effects out) {
+        this.number = number;
+        this.slots = slots;
+        this.policy = policy;
+        this.out = out;
+    }
 
-/** The replica serves this state. It must be at least as recent as all answers so far. */
-public void onState(final QueueState state, final GroupMember self) {
-final StoredConsumer stored = state.consumers().byId().get(new ConsumerId(self, number));
-isRegistered = stored != null;
-int unclaimedHandlers = 0;
-for (final Map.Entry<JobClaim, Stage> each : stages.entrySet()) {
-if (each.getValue() != Stage.SETTLING && (stored == null || !stored.has(each.getKey()))) {
-lose(each);
-unclaimedHandlers++;
-}
-}
-if (stored != null) { startNewClaims(stored, state.jobs()); }
-if (!isAnnouncing) {
-announcement(stored, isClosed ? 0 : Math.max(0, slots - unclaimedHandlers)).ifPresent(command -> {
-isAnnouncing = true;
-out.announce(command);
-});
-}
-}
+    /** The replica serves this state. It must be at least as recent as all answers so far. */
+    public void onState(final QueueState state, final GroupMember self) {
+        final StoredConsumer stored = state.consumers().byId().get(new ConsumerId(self, number));
+        isRegistered = stored != null;
+        int unclaimedHandlers = 0;
+        for (final Map.Entry<JobClaim, Stage> each : stages.entrySet()) {
+            if (each.getValue() != Stage.SETTLING && (stored == null || !stored.has(each.getKey()))) {
+                lose(each);
+                unclaimedHandlers++;
+            }
+        }
+        if (stored != null) {
+            startNewClaims(stored, state.jobs());
+        }
+        if (!isAnnouncing) {
+            announcement(stored, isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
+                    .ifPresent(command -> {
+                        isAnnouncing = true;
+                        out.announce(command);
+                    });
+        }
+    }
 
-private void startNewClaims(final StoredConsumer stored, final JobTable jobs) {
-final List<StoredJob> fresh = new ArrayList<>();
-stored.claims().forEach((id, token) -> {
-if (!stages.containsKey(new JobClaim(id, token))) { fresh.add(jobs.byId().get(id)); }
-});
-fresh.sort(Comparator.comparingLong(job -> job.holder().readyRank()));
-for (final StoredJob job : fresh) {
-if (isClosed || handlers >= slots) { settle(job.claim(), Ending.RETURNED, ""); } else {
-handlers++;
-stages.put(job.claim(), Stage.RUNNING);
-out.start(job);
-}
-}
-}
+    private void startNewClaims(final StoredConsumer stored, final JobTable jobs) {
+        final List<StoredJob> fresh = new ArrayList<>();
+        stored.claims().forEach((id, token) -> {
+            if (!stages.containsKey(new JobClaim(id, token))) {
+                fresh.add(jobs.byId().get(id));
+            }
+        });
+        fresh.sort(Comparator.comparingLong(job -> job.holder().readyRank()));
+        for (final StoredJob job : fresh) {
+            if (isClosed || handlers >= slots) {
+                settle(job.claim(), Ending.RETURNED, "");
+            } else {
+                handlers++;
+                stages.put(job.claim(), Stage.RUNNING);
+                out.start(job);
+            }
+        }
+    }
 
-private Optional<QueueCommand> announcement(final StoredConsumer stored, final int offered) {
-if (isClosed && stored == null) { return Optional.empty(); }
-if (isClosed && stages.isEmpty()) { return Optional.of(new QueueCommand.Withdraw(number)); }
-return stored != null && stored.slots() == offered && stored.isLeaving() == isClosed ? Optional.empty() : Optional.of(new QueueCommand.Offer(number, offered, isClosed, policy));
-}
+    private Optional<QueueCommand> announcement(final StoredConsumer stored, final int offered) {
+        if (isClosed && stored == null) {
+            return Optional.empty();
+        }
+        if (isClosed && stages.isEmpty()) {
+            return Optional.of(new QueueCommand.Withdraw(number));
+        }
+        return stored != null && stored.slots() == offered && stored.isLeaving() == isClosed
+                ? Optional.empty()
+                : Optional.of(new QueueCommand.Offer(number, offered, isClosed, policy));
+    }
 
-/** Other nodes may have given the jobs to other consumers. */
-public void onCutOff() { stages.entrySet().forEach(this::lose); }
+    /** Other nodes may have given the jobs to other consumers. */
+    public void onCutOff() {
+        stages.entrySet().forEach(this::lose);
+    }
 
-private void lose(final Map.Entry<JobClaim, Stage> claim) {
-if (claim.getValue() == Stage.RUNNING) {
-claim.setValue(Stage.LOST);
-out.lose(claim.getKey());
-}
-}
+    private void lose(final Map.Entry<JobClaim, Stage> claim) {
+        if (claim.getValue() == Stage.RUNNING) {
+            claim.setValue(Stage.LOST);
+            out.lose(claim.getKey());
+        }
+    }
 
-/** A handler that was told of a loss may have returned early, so its word acknowledges nothing. */
-public void onHandled(final JobClaim claim, final Ending ending, final String error) {
-handlers--;
-settle(claim, stages.get(claim) == Stage.LOST ? Ending.RETURNED : ending, error);
-}
+    /** A handler that was told of a loss may have returned early, so its word acknowledges nothing. */
+    public void onHandled(final JobClaim claim, final Ending ending, final String error) {
+        handlers--;
+        settle(claim, stages.get(claim) == Stage.LOST ? Ending.RETURNED : ending, error);
+    }
 
-private void settle(final JobClaim claim, final Ending ending, final String error) {
-stages.put(claim, Stage.SETTLING);
-out.settle(new QueueCommand.Settlement(claim, ending, error));
-}
+    private void settle(final JobClaim claim, final Ending ending, final String error) {
+        stages.put(claim, Stage.SETTLING);
+        out.settle(new QueueCommand.Settlement(claim, ending, error));
+    }
 
-public void onSettled(final JobClaim claim) { stages.remove(claim); }
+    public void onSettled(final JobClaim claim) {
+        stages.remove(claim);
+    }
 
-public void onAnnounced() { isAnnouncing = false; isRegistered = true; }
+    public void onAnnounced() {
+        isAnnouncing = false;
+        isRegistered = true;
+    }
 
-/** Takes so many jobs at a time from now on. */
-public void resize(final int newSlots) { slots = newSlots; }
+    /** Takes so many jobs at a time from now on. */
+    public void resize(final int newSlots) {
+        slots = newSlots;
+    }
 
-/** Starts no more handlers. */
-public void close() { isClosed = true; }
+    /** Starts no more handlers. */
+    public void close() {
+        isClosed = true;
+    }
 
-public boolean hasHandlers() { return handlers > 0; }
+    public boolean hasHandlers() {
+        return handlers > 0;
+    }
 
-public boolean hasClaims() { return !stages.isEmpty(); }
+    public boolean hasClaims() {
+        return !stages.isEmpty();
+    }
 
-/** Whether the worker is closed, and the replicas have nothing of it. */
-public boolean isOver() { return isClosed && !isRegistered && !isAnnouncing && stages.isEmpty(); }
+    /** Whether the worker is closed, and the replicas have nothing of it. */
+    public boolean isOver() {
+        return isClosed && !isRegistered && !isAnnouncing && stages.isEmpty();
+    }
 }

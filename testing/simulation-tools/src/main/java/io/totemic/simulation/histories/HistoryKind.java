@@ -88,6 +88,9 @@ public enum HistoryKind {
         return cluster -> new PeopleHistory(cluster, others).withKeeper();
     }),
 
+    /** A work queue with timers, wrong wall clocks, and handlers that fail or hang. */
+    QUEUE(QueueHistory::new),
+
     /** Clients of keepers that pause, drift, are cut off and lose their nodes, with locks, an election and a map. */
     CLIENTS(ClientHistory::new);
 

@@ -72,8 +72,15 @@ public record Variation(
     private static Set<Setting> settingsOf(final HistoryKind kind) {
         return switch (kind) {
             case SHARED_MAP, KEPT_MAP, KEPT_DURABLE, CALLERS -> EnumSet.allOf(Setting.class);
-            case MAP, SINGLETON, SINGLETON_PAUSED, LOCK_TABLE, LOCK_TABLE_PAUSED, DURABLE, CLIENTS, LEASED_READS ->
-                EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
+            case MAP,
+                    SINGLETON,
+                    SINGLETON_PAUSED,
+                    LOCK_TABLE,
+                    LOCK_TABLE_PAUSED,
+                    DURABLE,
+                    CLIENTS,
+                    QUEUE,
+                    LEASED_READS -> EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));
             case LARGE_LOCK_TABLE, ROLLING_RESTARTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
             // The operator gives the nodes votes that a device does not allow.
