@@ -16,6 +16,7 @@ import io.totemic.map.Subscription;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.Stored;
+import io.totemic.quorum.lease.core.Terms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,61 +31,21 @@ import java.util.stream.IntStream;
 
 /** Turns the calls to one map into those of the protocol. Safe from any thread. */
 final class ClientMap implements MapStore {
-    private static final Duration DRAIN = Duration.ofSeconds(1);
+    private final StateCalls calls;
+private final Loop loop;
+private final Lane lane;
+private final String name;
 
-    private final Loop loop;
-    private final Lane lane;
-    private final ClientWatches watches;
-    private final String name;
-    private final CompletableFuture<Void> drained = new CompletableFuture<>();
-    private final AtomicBoolean isClosed = new AtomicBoolean();
-
-    /** False once the map has answered, so that a later call does not bring back a map that was destroyed. */
-    private volatile boolean mayCreate;
-
-    ClientMap(
-            final Loop loop,
-            final Attachment attachment,
-            final ClientWatches watches,
-            final String name,
-            final boolean mayCreate) {
-        this.loop = loop;
-        this.watches = watches;
-        this.name = name;
-        this.mayCreate = mayCreate;
-        lane = new Lane(loop, attachment);
-    }
-
-    /** Called by the loop when the node may serve again. */
-    void resume() {
-        lane.send();
-    }
-
-    private <T> CompletableFuture<T> call(
-            final Lane.Kind kind,
-            final long bytes,
-            final Terms terms,
-            final Lane.Draft draft,
-            final Function<Answer, T> read) {
-        final CompletableFuture<Lane.Result> sent = lane.add(kind, bytes, terms, draft);
-        final CompletableFuture<T> done = sent.thenApply(result -> {
-            if (result.answer() instanceof Answer.NotDone notDone) {
-                throw new NotDoneException(notDone.reason(), notDone.explanation());
-            }
-            mayCreate = false;
-            return read.apply(result.answer());
-        });
-        final var unused = done.whenComplete((value, failure) -> {
-            if (done.isCancelled()) {
-                sent.cancel(false);
-            }
-        });
-        return done;
-    }
+ClientMap(final StateCalls calls) {
+this.calls = calls;
+loop = calls.loop;
+lane = calls.newLane();
+name = calls.state.name();
+}
 
     private <T> CompletableFuture<T> read(
             final long bytes, final Terms terms, final Lane.Draft draft, final Function<Answer.Entries, T> read) {
-        return call(Lane.Kind.REPEATABLE, bytes, terms, draft, read.compose(Answer.Entries.class::cast));
+        return calls.call(lane, Lane.Kind.REPEATABLE, bytes, terms, draft, read.compose(Answer.Entries.class::cast));
     }
 
     @Override
@@ -92,13 +53,13 @@ final class ClientMap implements MapStore {
         return read(
                 key.bytes().length(),
                 terms,
-                (session, ms) -> new Call.Get(name, mayCreate, ms, key),
+                (session, ms) -> new Call.Get(name, calls.mayCreate(), ms, key),
                 found -> found.entries().stream().findFirst().map(Answer.Item::toStored));
     }
 
     @Override
     public CompletableFuture<Integer> size(final Terms terms) {
-        return read(0, terms, (session, ms) -> new Call.Count(name, mayCreate, ms), Answer.Entries::size);
+        return read(0, terms, (session, ms) -> new Call.Count(name, calls.mayCreate(), ms), Answer.Entries::size);
     }
 
     @Override
@@ -119,7 +80,7 @@ final class ClientMap implements MapStore {
         return read(
                         bytes,
                         terms,
-                        (session, ms) -> new Call.Scan(name, mayCreate, ms, prefix, cursor, after),
+                        (session, ms) -> new Call.Scan(name, calls.mayCreate(), ms, prefix, cursor, after),
                         page -> page)
                 .thenCompose(page -> {
                     if (last != null && !last.version().equals(page.version())) {
@@ -141,12 +102,12 @@ final class ClientMap implements MapStore {
         final List<Edit> edits = IntStream.range(0, writes.changes().size())
                 .mapToObj(i -> Edit.of(writes.keys().get(i), writes.changes().get(i)))
                 .toList();
-        return call(
+        return calls.call(lane, 
                 Lane.Kind.WRITE,
                 writes.bytes(),
                 terms,
                 (session, ms) -> new Call.Write(
-                        name, mayCreate, ms, session.id, edits, writes.wantsFormer(), !writes.hasChosenVersions()),
+                        name, calls.mayCreate(), ms, session.id, edits, writes.wantsFormer(), !writes.hasChosenVersions()),
                 answer -> resultOf(answer, writes.wantsFormer()));
     }
 
@@ -164,13 +125,13 @@ final class ClientMap implements MapStore {
 
     @Override
     public CompletableFuture<?> destroy(final Terms terms) {
-        return call(Lane.Kind.WRITE, 0, terms, (session, ms) -> new Call.Destroy(name, ms), done -> done);
+        return calls.call(lane, Lane.Kind.WRITE, 0, terms, (session, ms) -> new Call.Destroy(name, ms), done -> done);
     }
 
     @Override
     public Subscription watch(
             final Bytes key, final boolean isPrefix, final Consumer<Optional<List<Bytes>>> onChanged) {
-        return isClosed() ? () -> {} : watches.add(new ClientWatches.Watch(name, key, isPrefix, onChanged));
+        return calls.watch((session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), onChanged);
     }
 
     @Override
@@ -190,21 +151,11 @@ final class ClientMap implements MapStore {
 
     @Override
     public boolean isClosed() {
-        return isClosed.get();
+        return calls.isClosed();
     }
 
     @Override
     public void close() {
-        if (!isClosed.getAndSet(true)) {
-            loop.run(() -> {
-                watches.removeAllOf(name);
-                final var unused = lane.close("the map is closed", DRAIN).thenRun(() -> drained.complete(null));
-            });
-        }
-    }
-
-    /** Completes when the map is closed, and its last calls are over. */
-    CompletableFuture<Void> whenDrained() {
-        return drained;
+        calls.close();
     }
 }

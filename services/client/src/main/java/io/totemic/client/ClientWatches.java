@@ -22,11 +22,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The keys and prefixes that a client watches. Each new session is told of all of them. Part of the loop. */
+/** The keys, prefixes and topics that a client watches. Each new session is told of all of them. Part of the loop. */
 final class ClientWatches {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    record Watch(String map, Bytes key, boolean isPrefix, Consumer<Optional<List<Bytes>>> onChanged) {}
+    /** Makes the call that tells a session of a watch. */
+interface Request { Call toCall(String session, long id); }
+
+record Watch(StateCalls owner, Request request, Consumer<Optional<List<Bytes>>> onChanged) {}
 
     private final Loop loop;
     private final Attachment attachment;
@@ -64,7 +67,7 @@ final class ClientWatches {
         }
         call(
                 (now, timeoutMs) ->
-                        new Call.Watch(now.id, id, watch.map, EncodedKey.exactly(watch.key), watch.isPrefix),
+                        watch.request.toCall(now.id, id),
                 answer -> {
                     registering.remove(id);
                     if (!(answer instanceof Answer.Done) || !session.equals(attachment.session())) {
@@ -92,9 +95,9 @@ final class ClientWatches {
         call((session, timeoutMs) -> new Call.Unwatch(session.id, id), answer -> {});
     }
 
-    void removeAllOf(final String map) {
+    void removeAllOf(final StateCalls owner) {
         byId.keySet().stream()
-                .filter(id -> byId.get(id).map.equals(map))
+                .filter(id -> byId.get(id).owner.equals(owner))
                 .toList()
                 .forEach(this::remove);
     }

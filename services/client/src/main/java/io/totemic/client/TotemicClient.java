@@ -21,7 +21,10 @@ import io.totemic.lock.ThreadLocks;
 import io.totemic.map.MapStore;
 import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
+import io.totemic.membership.core.StateName;
 import io.totemic.payload.PlainPayloads;
+import io.totemic.topic.Topic;
+import io.totemic.topic.TypedTopic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * The locks, elections and maps of a cluster, for a program that is not one of its nodes.
+ * The locks, elections, maps and topics of a cluster, for a program that is not one of its nodes.
  *
  * <pre>
  * try (TotemicClient client = TotemicClient.builder("https://a:7627", "https://b:7627").tokenFile(file).connect()) {
@@ -52,7 +55,7 @@ public final class TotemicClient implements Coordinator {
 
     private static final Duration CLOSED_WITHIN = Duration.ofSeconds(5);
 
-    private record OpenMap(List<?> types, ClientMap store, SharedMap<?, ?> map) {}
+    private record OpenState(List<?> types, StateCalls calls, Object typed) {}
 
     /** Passes on what happens to the session. */
     private final class Parts implements Attachment.Listener {
@@ -60,14 +63,14 @@ public final class TotemicClient implements Coordinator {
         public void onOpened() {
             locks.onOpened();
             watches.onOpened();
-            maps.values().forEach(open -> open.store.resume());
+            states.values().forEach(open -> open.calls.resume());
         }
 
         @Override
         public void onStatus(final Answer.Status status, final long sentNs, final boolean isAfterGap) {
             locks.onStatus(status, sentNs);
             watches.onStatus(status, isAfterGap);
-            maps.values().forEach(open -> open.store.resume());
+            states.values().forEach(open -> open.calls.resume());
         }
 
         @Override
@@ -81,15 +84,15 @@ public final class TotemicClient implements Coordinator {
     private final ClientLocks locks;
     private final ClientWatches watches;
     private final Duration timeout;
-    private final boolean createsMaps;
-    private final Map<String, OpenMap> maps = new ConcurrentSkipListMap<>();
+    private final boolean createsStates;
+    private final Map<String, OpenState> states = new ConcurrentSkipListMap<>();
     private final Map<String, Election> elections = new TreeMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile boolean isClosed;
 
-    TotemicClient(final Transport transport, final Duration timeout, final boolean createsMaps) {
+    TotemicClient(final Transport transport, final Duration timeout, final boolean createsStates) {
         this.timeout = timeout;
-        this.createsMaps = createsMaps;
+        this.createsStates = createsStates;
         loop = new Loop(transport);
         attachment = new Attachment(loop, new Parts());
         locks = new ClientLocks(loop, attachment);
@@ -181,32 +184,40 @@ public final class TotemicClient implements Coordinator {
 
     /** A map with generic types, such as {@code new PayloadType<List<Order>>() {}}. */
     public <K, V> SharedMap<K, V> map(final String name, final PayloadType<K> keys, final PayloadType<V> values) {
-        return open(
-                name,
-                List.of(keys.type(), values.type()),
-                store -> new RemoteMap<>(store, PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values), timeout));
+        return open(StateName.Kind.MAP.named(name), List.of(keys.type(), values.type()),
+                calls -> new RemoteMap<>(new ClientMap(calls), PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values), timeout));
     }
 
     /** A map with codecs of your own, which all its users must share. */
     public <K, V> SharedMap<K, V> map(final String name, final PayloadCodec<K> keys, final PayloadCodec<V> values) {
-        return open(name, List.of(keys, values), store -> new RemoteMap<>(store, keys, values, timeout));
+        return open(StateName.Kind.MAP.named(name), List.of(keys, values), calls -> new RemoteMap<>(new ClientMap(calls), keys, values, timeout));
     }
 
-    @SuppressWarnings("unchecked") // the types are compared
-    private synchronized <K, V> SharedMap<K, V> open(
-            final String name, final List<?> types, final Function<MapStore, SharedMap<K, V>> typed) {
-        Limits.checkMap(name);
-        checkOpen();
-        maps.values().removeIf(open -> open.store.isClosed());
-        final OpenMap open = maps.computeIfAbsent(name, same -> {
-            final ClientMap store = new ClientMap(loop, attachment, watches, name, createsMaps);
-            return new OpenMap(types, store, typed.apply(store));
-        });
-        if (!open.types.equals(types)) {
-            throw new IllegalArgumentException("map " + name + " is open with " + open.types + ", not " + types);
-        }
-        return (SharedMap<K, V>) open.map;
-    }
+    @Override
+public <T> Topic<T> topic(final String name, final Class<T> values) { return topic(name, PayloadType.of(values)); }
+
+/** A topic with a generic type. */
+public <T> Topic<T> topic(final String name, final PayloadType<T> values) {
+return open(StateName.Kind.TOPIC.named(name), List.of(values.type()), calls -> new TypedTopic<>(name, new ClientTopic(calls), PlainPayloads.codecOf(values)));
+}
+
+/** A topic with a codec of your own, which all its users must share. */
+public <T> Topic<T> topic(final String name, final PayloadCodec<T> values) {
+return open(StateName.Kind.TOPIC.named(name), List.of(values), calls -> new TypedTopic<>(name, new ClientTopic(calls), values));
+}
+
+@SuppressWarnings("unchecked") // the types are compared
+private synchronized <S> S open(final StateName state, final List<?> types, final Function<StateCalls, S> typed) {
+state.kind().check(state.name());
+checkOpen();
+states.values().removeIf(open -> open.calls.isClosed());
+final OpenState open = states.computeIfAbsent(state.group(), same -> {
+final StateCalls calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates);
+return new OpenState(types, calls, typed.apply(calls));
+});
+if (!open.types.equals(types)) { throw new IllegalArgumentException(state + " is open with " + open.types + ", not " + types); }
+return (S) open.typed;
+}
 
     @Override
     public synchronized Election election(final String name) {
@@ -246,19 +257,19 @@ public final class TotemicClient implements Coordinator {
     }
 
     /**
-     * Closes the client. Pending calls to maps have a second to finish. Holders lose their locks at once, and have 5 s
+     * Closes the client. Pending calls have a second to finish. Holders lose their locks at once, and have 5 s
      * to unlock them; other locks pass on when the session runs out, 10 s after this call.
      */
     public synchronized CompletionStage<Void> closeAsync() {
         if (!isClosed) {
             isClosed = true;
             elections.values().forEach(Election::close);
-            maps.values().forEach(open -> open.store.close());
+            states.values().forEach(open -> open.calls.close());
             loop.run(() -> {
                 locks.close();
                 loop.after(CLOSED_WITHIN, this::onClosed);
-                final var unused = CompletableFuture.allOf(maps.values().stream()
-                                .map(open -> open.store.whenDrained())
+                final var unused = CompletableFuture.allOf(states.values().stream()
+                                .map(open -> open.calls.whenDrained())
                                 .toArray(CompletableFuture<?>[]::new))
                         .thenComposeAsync(drained -> attachment.close(), loop::run)
                         .thenRun(this::onClosed);

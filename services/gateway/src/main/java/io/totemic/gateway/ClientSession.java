@@ -131,18 +131,13 @@ final class ClientSession {
         final var unused = until.thenRun(onLockChanged);
     }
 
-    Answer onWatch(final Call.Watch call) {
-
-        final Watches.Watch watch =
-                new Watches.Watch(this, call.id(), call.map(), call.key().bytes(), call.prefix());
-        if (watch.equals(watches.get(call.id()))) {
-            return new Answer.Done();
-        }
-        onUnwatch(call.id());
-        if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
-            return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
-        }
-        watches.put(call.id(), watch);
+    Answer onWatch(final Watches.Watch watch) {
+if (watch.equals(watches.get(watch.id()))) { return new Answer.Done(); }
+onUnwatch(watch.id());
+if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
+return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
+}
+watches.put(watch.id(), watch);
         return new Answer.Done();
     }
 

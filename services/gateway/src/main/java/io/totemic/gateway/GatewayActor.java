@@ -15,9 +15,11 @@ import io.totemic.lock.ProxyLock;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
+import io.totemic.membership.core.StateName;
 import io.totemic.protocol.QuorumLease;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private static final int LOCKS_MAX = 16_384;
     private static final Duration TICK = Duration.ofMillis(50);
 
-    /** How long a call waits for its map or table to be opened. */
+    /** How long a call waits for its state to be opened. */
     private static final long OPENED_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** How long a node that leaves waits for its clients to move. Its lock tables also wait for their holders. */
@@ -64,7 +66,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final boolean expectsClients;
     private final States states;
     private final Watches watches;
-    private final MapRequests maps;
+    private final RunningCalls running = new RunningCalls();
+private final MapRequests maps;
+private final TopicRequests topics = new TopicRequests(running);
     private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
     private final List<Arrival> opening = new ArrayList<>();
     private boolean isLeaving;
@@ -92,8 +96,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         lease = node.quorum().lease().exceptionally(neverStarted -> null).toCompletableFuture();
         expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
         states = new States(node, keeping);
-        watches = new Watches(states, map -> self.tell(new GatewaySignal.MapChanged(map)));
-        maps = new MapRequests(clock);
+        watches = new Watches(states, state -> self.tell(new GatewaySignal.StateChanged(state)));
+        maps = new MapRequests(clock, running);
         final Runnable leave = () -> self.tell(new GatewaySignal.Leaving());
         user = node.services().users().add(leave, leave);
     }
@@ -119,8 +123,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             }
         } else if (message instanceof GatewaySignal.LockChanged changed) {
             Optional.ofNullable(sessions.get(changed.session())).ifPresent(this::review);
-        } else if (message instanceof GatewaySignal.MapChanged changed) {
-            watches.collect(changed.map());
+        } else if (message instanceof GatewaySignal.StateChanged changed) {
+            watches.collect(changed.state());
             sessions.values().stream().filter(ClientSession::hasChanges).forEach(this::review);
         } else if (message instanceof GatewaySignal.Tick) {
             onTick(clock.nowNs());
@@ -133,7 +137,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         if (isLeaving && (sessions.isEmpty() || clock.nowNs() - leavingSinceNs >= MOVED_WITHIN_NS)) {
             user.letGo();
         }
-        final boolean isIdle = sessions.isEmpty() && opening.isEmpty() && maps.isIdle() && states.isIdle();
+        final boolean isIdle = sessions.isEmpty() && opening.isEmpty() && running.isIdle() && maps.isIdle() && states.isIdle();
         if (!isIdle && !timers.isTimerActive(TICK)) {
             timers.startSingleTimer(TICK, new GatewaySignal.Tick(), TICK);
         }
@@ -143,7 +147,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private void onTick(final long nowNs) {
         opening.removeIf(this::tryToMake);
         watches.onTick();
-        maps.onTick(nowNs);
+        running.onTick(nowNs);
+maps.onTick(nowNs);
         for (final ClientSession session : List.copyOf(sessions.values())) {
             review(session);
             if (session.hasRunOut(nowNs)) {
@@ -180,12 +185,13 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             refuseIfHopeless(question);
             arePrepared &= question.isAnswered() || states.prepare(question, nowNs);
             waitNs =
-                    question.call() instanceof Call.ToMap call ? Math.min(waitNs, MapRequests.timeoutNs(call)) : waitNs;
+                    question.call() instanceof Call.ToState call ? Math.min(waitNs, RunningCalls.timeoutNs(call)) : waitNs;
         }
         if (!arePrepared && nowNs - arrival.atNs < waitNs) {
             return false;
         }
-        for (final Question question : arrival.questions) {
+        if (!arePrepared) { refuseHindered(arrival); }
+for (final Question question : arrival.questions) {
             // An earlier call of the batch may have closed the session.
             refuseIfHopeless(question);
             if (!question.isAnswered()) {
@@ -201,7 +207,17 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         return true;
     }
 
-    private static String sessionOf(final Call call) {
+    /** Asks each state once, so that no call overtakes an earlier one because the state has just begun to serve. */
+private void refuseHindered(final Arrival arrival) {
+final Map<StateName, Optional<String>> obstacles = new HashMap<>();
+for (final Question question : arrival.questions) {
+if (question.call() instanceof Call.ToState call) {
+obstacles.computeIfAbsent(call.state(), states::obstacleOf).ifPresent(why -> question.refuse(Reason.NOT_READY, call.state() + " does not serve: " + why));
+}
+}
+}
+
+private static String sessionOf(final Call call) {
         if (call instanceof Call.InSession in) {
             return String.valueOf(in.session());
         }
@@ -240,7 +256,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                                 maps.begin(question, map, session == null ? NO_SESSION : session.number, arrivedNs);
                             },
                             () -> states.refuseAbsent(question, call));
-        } else if (session == null) {
+        } else if (question.call() instanceof Call.ToTopic call) {
+states.topic(call.topic()).ifPresentOrElse(topic -> topics.begin(question, topic, arrivedNs), () -> states.refuseAbsent(question, call));
+} else if (session == null) {
             openSession(question);
         } else {
             makeInSession(question, session, arrivedNs);
@@ -278,7 +296,10 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         } else if (call instanceof Call.Downgrade downgrade) {
             session.onDowngrade(question, downgrade.id(), arrivedNs);
         } else if (call instanceof Call.Watch watch) {
-            question.answer(session.onWatch(watch));
+            final StateName map = StateName.Kind.MAP.named(watch.map());
+question.answer(session.onWatch(new Watches.Watch(session, watch.id(), map, watch.key().bytes(), watch.prefix())));
+} else if (call instanceof Call.WatchTopic watch) {
+question.answer(session.onWatch(new Watches.Watch(session, watch.id(), StateName.Kind.TOPIC.named(watch.topic()))));
         } else if (call instanceof Call.Unwatch unwatch) {
             session.onUnwatch(unwatch.id());
             question.answer(new Answer.Done());

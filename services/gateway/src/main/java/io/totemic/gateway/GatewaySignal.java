@@ -4,6 +4,7 @@
  */
 package io.totemic.gateway;
 
+import io.totemic.membership.core.StateName;
 import java.util.List;
 
 /** The messages of the gateway's actor. */
@@ -12,7 +13,7 @@ sealed interface GatewaySignal {
 
     record LockChanged(String session) implements GatewaySignal {}
 
-    record MapChanged(String map) implements GatewaySignal {}
+    record StateChanged(StateName state) implements GatewaySignal {}
 
     record Tick() implements GatewaySignal {}
 

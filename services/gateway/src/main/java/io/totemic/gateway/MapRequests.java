@@ -28,16 +28,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** The calls of clients to maps, with their deadlines. Part of the actor; answers come on the threads of the maps. */
+/** The calls of clients to maps. Part of the actor; answers come on the threads of the maps. */
 final class MapRequests {
-    private static final long TIMEOUT_MS = 5_000;
-
-    /** How long a map may take to say what became of a call whose time is over. */
-    private static final long VERDICT_NS = TimeUnit.SECONDS.toNanos(1);
+    
 
     private static final Bytes FIRST_BOUND_KEY = Bytes.of(new byte[] {2});
 
-    private record Running(Question question, Reply<?> interest, long deadlineNs, Reason ifUnanswered) {}
+    
 
     private record Eviction(ProxyMap map, long session, CompletableFuture<Boolean> isComplete) {
         static Eviction begin(final ProxyMap map, final long session) {
@@ -46,19 +43,15 @@ final class MapRequests {
     }
 
     private final Scans scans;
-    private final List<Running> running = new ArrayList<>();
+    private final RunningCalls running;
     private final List<Eviction> evictions = new ArrayList<>();
 
-    MapRequests(final SchedulerClock clock) {
+    MapRequests(final SchedulerClock clock, final RunningCalls running) {
+this.running = running;
         scans = new Scans(clock);
     }
 
-    static long timeoutNs(final Call.ToMap call) {
-        return TimeUnit.MILLISECONDS.toNanos(Math.max(
-                0,
-                Math.min(
-                        Limits.CALL_TIMEOUT_MAX.toMillis(), Objects.requireNonNullElse(call.timeoutMs(), TIMEOUT_MS))));
-    }
+    
 
     void begin(final Question question, final ProxyMap map, final long session, final long arrivedNs) {
         final Call.ToMap call = (Call.ToMap) question.call();
@@ -69,20 +62,7 @@ final class MapRequests {
             return;
         }
         final Reply<?> interest = new Reply<>();
-        final Reason ifUnanswered =
-                call instanceof Call.Write || call instanceof Call.Destroy ? Reason.UNKNOWN : Reason.NOT_READY;
-        running.add(new Running(question, interest, arrivedNs + timeoutNs(call), ifUnanswered));
-        make(call, map, session, interest).whenComplete((answer, failure) -> {
-            if (failure == null) {
-                question.answer(answer);
-            } else if (failure.getCause() instanceof NotDoneException notDone) {
-                // Another node may still have the map.
-                final boolean hasEnded = notDone.reason() == Reason.REFUSED && map.isClosed();
-                question.refuse(hasEnded ? Reason.NOT_READY : notDone.reason(), notDone.explanation());
-            } else {
-                question.refuse(ifUnanswered, "the call has not ended within its timeout");
-            }
-        });
+        running.add(question, make(call, map, session, interest), interest, map::isClosed, arrivedNs);
     }
 
     /** Whether the client spells a key as CBOR that the nodes spell otherwise, so that each would see its own entry. */
@@ -149,21 +129,12 @@ final class MapRequests {
     }
 
     void onTick(final long nowNs) {
-        running.removeIf(call -> call.question.isAnswered());
-        for (final Running call : running) {
-            if (nowNs - call.deadlineNs >= VERDICT_NS) {
-                call.question.refuse(call.ifUnanswered, "the map has not answered within the timeout");
-            }
-            if (nowNs - call.deadlineNs >= 0) {
-                call.interest.cancel(false);
-            }
-        }
         evictions.removeIf(each -> each.isComplete.getNow(false));
         evictions.replaceAll(each -> each.isComplete.isDone() ? Eviction.begin(each.map, each.session) : each);
         scans.onTick(nowNs);
     }
 
     boolean isIdle() {
-        return running.isEmpty() && evictions.isEmpty() && scans.isIdle();
+        return  evictions.isEmpty() && scans.isIdle();
     }
 }

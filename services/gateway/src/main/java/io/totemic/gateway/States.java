@@ -12,17 +12,19 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.ProxyLock;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
+import io.totemic.membership.core.StateName;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.ReplicaRegistry;
+import io.totemic.topic.ProxyTopic;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Finds the maps and lock tables that clients name, and has them opened if need be. Part of the actor. */
+/** Finds the states that clients name, and has them opened if need be. Part of the actor. */
 final class States {
-    /** Clients get no new map or election while so many states are open on their node. */
+    /** Clients get no new state while so many are open on their node. */
     static final int OPEN_MAX = 200;
 
     private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(1);
@@ -50,15 +52,43 @@ final class States {
         return open.find(ProxyMap.groupOf(name), ProxyMap.class, ProxyMap::isClosed);
     }
 
-    Optional<Locks> table(final String name) {
+    Optional<ProxyTopic> topic(final String name) { return open.find(ProxyTopic.GROUP_PREFIX + name, ProxyTopic.class, ProxyTopic::isClosed); }
+
+/** Empty while the state is not open. */
+Optional<Followed> follow(final StateName state, final Runnable onChanged) {
+return switch (state.kind()) {
+case MAP -> map(state.name()).map(map -> Followed.of(map, onChanged));
+case TOPIC -> topic(state.name()).map(topic -> Followed.of(topic::isClosed, topic::follow, onChanged));
+};
+}
+
+private boolean isOpen(final StateName state) {
+return switch (state.kind()) {
+case MAP -> map(state.name()).isPresent();
+case TOPIC -> topic(state.name()).isPresent();
+};
+}
+
+/**
+ * Why an open state is given no calls now: they would end as unknown if it did not serve in time. A map says by itself
+ * whether it has sent a call.
+ */
+Optional<String> obstacleOf(final StateName state) {
+return switch (state.kind()) {
+case MAP -> Optional.empty();
+case TOPIC -> topic(state.name()).flatMap(ProxyTopic::obstacle);
+};
+}
+
+Optional<Locks> table(final String name) {
         return open.find(ProxyLock.groupOf(name), Locks.class, Locks::isClosed);
     }
 
-    /** Returns whether the question need not wait: its state is open, or it has been refused. */
+    /** Returns whether the question need not wait: its state takes calls, or it has been refused. */
     boolean prepare(final Question question, final long nowNs) {
-        if (question.call() instanceof Call.ToMap call && map(call.map()).isEmpty()) {
+        if (question.call() instanceof Call.ToState call && !isOpen(call.state())) {
             if (call.create() && keeping.isPresent() && hasRoomFor(question)) {
-                keep(ProxyMap.groupOf(call.map()), question);
+                keep(call.state().group(), question);
             }
             return question.isAnswered();
         }
@@ -68,7 +98,7 @@ final class States {
             }
             return question.isAnswered();
         }
-        return true;
+        return !(question.call() instanceof Call.ToState call) || obstacleOf(call.state()).isEmpty();
     }
 
     private boolean hasRoomFor(final Question question) {
@@ -98,23 +128,23 @@ final class States {
         }
     }
 
-    /** Answers a call whose map has not appeared. */
-    void refuseAbsent(final Question question, final Call.ToMap call) {
+    /** Answers a call whose state has not appeared. */
+    void refuseAbsent(final Question question, final Call.ToState call) {
         final ReplicaRegistry registry = node.services().registry();
         final Optional<String> delay =
-                registry.reasonOf(ProxyMap.groupOf(call.map())).or(() -> registry.reasonOf(Keeping.KEEPERS));
+                registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
         if (keeping.isEmpty()) {
             question.refuse(
                     Reason.NOT_READY,
-                    "map " + call.map() + " is not open on node " + node.self()
-                            + ", which is no keeper: open the map in its application");
+                    call.state() + " is not open on node " + node.self()
+                            + ", which is no keeper: open the " + call.state().kind().noun() + " in its application");
         } else if (call.create() || delay.isPresent()) {
             question.refuse(
                     Reason.NOT_READY,
-                    "map " + call.map() + " is being opened"
+                    call.state() + " is being opened"
                             + delay.map(why -> ": " + why).orElse(""));
         } else {
-            question.refuse(Reason.REFUSED, "map " + call.map() + " does not exist, or was destroyed");
+            question.refuse(Reason.REFUSED, call.state().absence());
         }
     }
 

@@ -4,8 +4,10 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.map.ProxyMap;
-import io.totemic.map.core.Bytes;
+import io.totemic.membership.core.StateName;
+import io.totemic.state.ProxyMap;
+import io.totemic.state.core.Bytes;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -15,30 +17,33 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What the clients of this node watch, by map and key, so that a change wakes only those it concerns. Part of the
+ * What the clients of this node watch, by state and key, so that a change wakes only those it concerns. Part of the
  * actor.
  */
 final class Watches {
     private static final long BYTES_MAX = 8L * 1024 * 1024;
     private static final int WATCH_BYTES = 400;
 
-    record Watch(ClientSession session, long id, String map, Bytes key, boolean isPrefix) {}
+    record Watch(ClientSession session, long id, StateName state, Bytes key, boolean isPrefix) {
+/** A watch of all changes. */
+Watch(final ClientSession session, final long id, final StateName state) { this(session, id, state, Bytes.of(new byte[0]), true); }
+}
 
-    private static final class OfMap {
+    private static final class OfState {
         private final Map<Bytes, Set<Watch>> byKey = new TreeMap<>();
         private final Map<Integer, Integer> prefixLengths = new TreeMap<>();
 
-        /** Null while the map is not open. */
-        private ProxyMap followed;
+        /** Null while the state is not open. */
+        private Followed followed;
     }
 
     private final States states;
-    private final Consumer<String> onChanged;
-    private final Map<String, OfMap> byMap = new TreeMap<>();
+    private final Consumer<StateName> onChanged;
+    private final Map<StateName, OfState> byState = new LinkedHashMap<>();
     private long bytes;
 
-    /** {@code onChanged} receives the name of a map on any thread, and must lead to {@link #collect}. */
-    Watches(final States states, final Consumer<String> onChanged) {
+    /** {@code onChanged} receives the name of a state on any thread, and must lead to {@link #collect}. */
+    Watches(final States states, final Consumer<StateName> onChanged) {
         this.states = states;
         this.onChanged = onChanged;
     }
@@ -49,60 +54,61 @@ final class Watches {
             return false;
         }
         bytes += WATCH_BYTES + watch.key.length();
-        final OfMap map = byMap.computeIfAbsent(watch.map, absent -> new OfMap());
-        follow(watch.map, map);
-        map.byKey.computeIfAbsent(watch.key, absent -> new LinkedHashSet<>(2)).add(watch);
+        final OfState state = byState.computeIfAbsent(watch.state, absent -> new OfState());
+        follow(watch.state, state);
+        state.byKey.computeIfAbsent(watch.key, absent -> new LinkedHashSet<>(2)).add(watch);
         if (watch.isPrefix) {
-            map.prefixLengths.merge(watch.key.length(), 1, Integer::sum);
+            state.prefixLengths.merge(watch.key.length(), 1, Integer::sum);
         }
         return true;
     }
 
     void remove(final Watch watch) {
         bytes -= WATCH_BYTES + watch.key.length();
-        final OfMap map = byMap.get(watch.map);
-        map.byKey.computeIfPresent(watch.key, (same, all) -> all.remove(watch) && all.isEmpty() ? null : all);
+        final OfState state = byState.get(watch.state);
+        state.byKey.computeIfPresent(watch.key, (same, all) -> all.remove(watch) && all.isEmpty() ? null : all);
         if (watch.isPrefix) {
-            map.prefixLengths.computeIfPresent(watch.key.length(), (length, count) -> count == 1 ? null : count - 1);
+            state.prefixLengths.computeIfPresent(watch.key.length(), (length, count) -> count == 1 ? null : count - 1);
         }
-        if (map.byKey.isEmpty()) {
-            Optional.ofNullable(byMap.remove(watch.map).followed).ifPresent(ProxyMap::unfollow);
+        if (state.byKey.isEmpty()) {
+            Optional.ofNullable(byState.remove(watch.state).followed).ifPresent(followed -> followed.subscription().close());
         }
     }
 
-    /** Follows the maps that were opened since. */
+    /** Follows the states that were opened since. */
     void onTick() {
-        byMap.forEach(this::follow);
+        byState.forEach(this::follow);
     }
 
-    private void follow(final String name, final OfMap map) {
-        if (map.followed == null || map.followed.isClosed()) {
-            map.followed = states.map(name).orElse(null);
-            if (map.followed != null) {
-                map.followed.follow(() -> onChanged.accept(name));
-                noteAll(map);
+    private void follow(final StateName name, final OfState state) {
+        if (state.followed == null || state.followed.isClosed().getAsBoolean()) {
+            // The last news of a state that was closed may not have been collected.
+collect(name);
+state.followed = states.follow(name, () -> onChanged.accept(name)).orElse(null);
+            if (state.followed != null) {
+                noteAll(state);
             }
         }
     }
 
-    /** Notes the changes of a map with the sessions that watch them. */
-    void collect(final String name) {
-        final OfMap map = byMap.get(name);
-        if (map != null && map.followed != null) {
-            map.followed.takeChanges().ifPresentOrElse(keys -> keys.forEach(key -> note(map, key)), () -> noteAll(map));
+    /** Notes the changes of a state with the sessions that watch them. */
+    void collect(final StateName name) {
+        final OfState state = byState.get(name);
+        if (state != null && state.followed != null) {
+            state.followed.takeChanges().get().ifPresentOrElse(keys -> keys.forEach(key -> note(state, key)), () -> noteAll(state));
         }
     }
 
-    private static void noteAll(final OfMap map) {
-        map.byKey.values().forEach(watches -> watches.forEach(watch -> watch.session.onChanged(watch.id, null)));
+    private static void noteAll(final OfState state) {
+        state.byKey.values().forEach(watches -> watches.forEach(watch -> watch.session.onChanged(watch.id, null)));
     }
 
-    private static void note(final OfMap map, final Bytes key) {
+    private static void note(final OfState state, final Bytes key) {
         Stream.concat(
-                        map.byKey.getOrDefault(key, Set.of()).stream(),
-                        map.prefixLengths.keySet().stream()
+                        state.byKey.getOrDefault(key, Set.of()).stream(),
+                        state.prefixLengths.keySet().stream()
                                 .filter(length -> length < key.length())
-                                .flatMap(length -> map.byKey.getOrDefault(key.first(length), Set.of()).stream())
+                                .flatMap(length -> state.byKey.getOrDefault(key.first(length), Set.of()).stream())
                                 .filter(Watch::isPrefix))
                 .forEach(watch -> watch.session.onChanged(watch.id, key));
     }

@@ -5,6 +5,7 @@
 package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.topic.core.StoredEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
@@ -14,7 +15,7 @@ public final class Limits {
     /** The node ends a session after so long without a heartbeat. */
     public static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
-    /** The longest time for which a node works on one call to a map. */
+    /** The longest time for which a node works on one call to a state. */
     public static final Duration CALL_TIMEOUT_MAX = Duration.ofSeconds(10);
 
     /** The longest time for which a node holds back an answer until it has news. */
@@ -27,28 +28,30 @@ public final class Limits {
     public static final int LOCKS_IN_SESSION_MAX = 1_024;
     public static final int WATCHES_IN_SESSION_MAX = 256;
 
-    // What the prefixes of their groups leave of 128 bytes.
-    private static final int MAP_NAME_BYTES_MAX = 116;
+    /** What the prefix of its group leaves of 128 bytes. */
     private static final int ELECTION_NAME_BYTES_MAX = 99;
 
     private Limits() {}
 
     public static void checkMap(final String name) {
-        checkName("a map", name, MAP_NAME_BYTES_MAX);
+        StateName.Kind.MAP.check(name);
     }
 
     public static void checkElection(final String name) {
         checkName("an election", name, ELECTION_NAME_BYTES_MAX);
     }
 
-    private static void checkName(final String of, final String name, final int bytesMax) {
+    static void checkName(final String of, final String name, final int bytesMax) {
         final byte[] bytes = name == null ? new byte[0] : name.getBytes(StandardCharsets.UTF_8);
         if (bytes.length == 0 || bytes.length > bytesMax || !new String(bytes, StandardCharsets.UTF_8).equals(name)) {
             throw new IllegalArgumentException("the name of " + of + " must have 1 to " + bytesMax + " bytes of UTF-8");
         }
     }
 
-    static void require(final boolean holds, final String rule) {
+    /** A key or prefix that was left out is empty. */
+static String checkedEventKey(final String key) { return key == null ? "" : StoredEvent.textOf(StoredEvent.keyOf(key)); }
+
+static void require(final boolean holds, final String rule) {
         if (!holds) {
             throw new IllegalArgumentException(rule);
         }
