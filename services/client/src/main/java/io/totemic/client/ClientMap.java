@@ -24,7 +24,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -32,16 +31,16 @@ import java.util.stream.IntStream;
 /** Turns the calls to one map into those of the protocol. Safe from any thread. */
 final class ClientMap implements MapStore {
     private final StateCalls calls;
-private final Loop loop;
-private final Lane lane;
-private final String name;
+    private final Loop loop;
+    private final Lane lane;
+    private final String name;
 
-ClientMap(final StateCalls calls) {
-this.calls = calls;
-loop = calls.loop;
-lane = calls.newLane();
-name = calls.state.name();
-}
+    ClientMap(final StateCalls calls) {
+        this.calls = calls;
+        loop = calls.loop;
+        lane = calls.newLane();
+        name = calls.state.name();
+    }
 
     private <T> CompletableFuture<T> read(
             final long bytes, final Terms terms, final Lane.Draft draft, final Function<Answer.Entries, T> read) {
@@ -102,12 +101,19 @@ name = calls.state.name();
         final List<Edit> edits = IntStream.range(0, writes.changes().size())
                 .mapToObj(i -> Edit.of(writes.keys().get(i), writes.changes().get(i)))
                 .toList();
-        return calls.call(lane, 
+        return calls.call(
+                lane,
                 Lane.Kind.WRITE,
                 writes.bytes(),
                 terms,
                 (session, ms) -> new Call.Write(
-                        name, calls.mayCreate(), ms, session.id, edits, writes.wantsFormer(), !writes.hasChosenVersions()),
+                        name,
+                        calls.mayCreate(),
+                        ms,
+                        session.id,
+                        edits,
+                        writes.wantsFormer(),
+                        !writes.hasChosenVersions()),
                 answer -> resultOf(answer, writes.wantsFormer()));
     }
 
@@ -131,7 +137,8 @@ name = calls.state.name();
     @Override
     public Subscription watch(
             final Bytes key, final boolean isPrefix, final Consumer<Optional<List<Bytes>>> onChanged) {
-        return calls.watch((session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), onChanged);
+        return calls.watch(
+                (session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), onChanged);
     }
 
     @Override

@@ -32,125 +32,156 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * then read from their own places, so a move to another node loses nothing. Safe from any thread.
  */
 final class ClientTopic implements TopicStore {
-private static final Duration READ_WITHIN = Duration.ofSeconds(30);
-private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    private static final Duration READ_WITHIN = Duration.ofSeconds(30);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-/** What a read counts in a batch, which bounds the pages in one response. */
-private static final int READ_BYTES = 32 * 1024;
+    /** What a read counts in a batch, which bounds the pages in one response. */
+    private static final int READ_BYTES = 32 * 1024;
 
-private record Query(From from, Bytes prefix) {}
+    private record Query(From from, Bytes prefix) {}
 
-private final StateCalls calls;
-private final String name;
-private final Lane ordered;
-private final Lane pages;
-private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+    private final StateCalls calls;
+    private final String name;
+    private final Lane ordered;
+    private final Lane pages;
+    private final List<Runnable> followers = new CopyOnWriteArrayList<>();
 
-/** The open reads that began after the last news. Subscribers at the same place share one. */
-private final Map<Query, CompletableFuture<Page>> shared = new ConcurrentHashMap<>();
+    /** The open reads that began after the last news. Subscribers at the same place share one. */
+    private final Map<Query, CompletableFuture<Page>> shared = new ConcurrentHashMap<>();
 
-private final AtomicBoolean isRetryDue = new AtomicBoolean();
-private final AtomicBoolean isFailing = new AtomicBoolean();
+    private final AtomicBoolean isRetryDue = new AtomicBoolean();
+    private final AtomicBoolean isFailing = new AtomicBoolean();
 
-ClientTopic(final StateCalls calls) {
-this.calls = calls;
-name = calls.state.name();
-ordered = calls.newLane();
-pages = calls.newLane();
-calls.onClosed(this::tellFollowers);
-}
+    ClientTopic(final StateCalls calls) {
+        this.calls = calls;
+        name = calls.state.name();
+        ordered = calls.newLane();
+        pages = calls.newLane();
+        calls.onClosed(this::tellFollowers);
+    }
 
-@Override
-public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
-return calls.callBack(ordered, Lane.Kind.WRITE, (long) key.length() + value.length(),
-(session, ms) -> new Call.Publish(name, calls.mayCreate(), ms, StoredEvent.textOf(key), value), ClientTopic::placeOf);
-}
+    @Override
+    public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
+        return calls.callBack(
+                ordered,
+                Lane.Kind.WRITE,
+                (long) key.length() + value.length(),
+                (session, ms) -> new Call.Publish(name, calls.mayCreate(), ms, StoredEvent.textOf(key), value),
+                ClientTopic::placeOf);
+    }
 
-@Override
-public CompletionStage<Place> lastPlace() {
-return calls.callBack(ordered, Lane.Kind.REPEATABLE, 0, (session, ms) -> new Call.LastPlace(name, calls.mayCreate(), ms), ClientTopic::placeOf);
-}
+    @Override
+    public CompletionStage<Place> lastPlace() {
+        return calls.callBack(
+                ordered,
+                Lane.Kind.REPEATABLE,
+                0,
+                (session, ms) -> new Call.LastPlace(name, calls.mayCreate(), ms),
+                ClientTopic::placeOf);
+    }
 
-private static Place placeOf(final Answer answer) { return ((Answer.AtPlace) answer).place(); }
+    private static Place placeOf(final Answer answer) {
+        return ((Answer.AtPlace) answer).place();
+    }
 
-@Override
-public CompletionStage<Void> destroy() {
-return calls.callBack(ordered, Lane.Kind.WRITE, 0, (session, ms) -> new Call.DestroyTopic(name, ms), done -> {
-close();
-return null;
-});
-}
+    @Override
+    public CompletionStage<Void> destroy() {
+        return calls.callBack(ordered, Lane.Kind.WRITE, 0, (session, ms) -> new Call.DestroyTopic(name, ms), done -> {
+            close();
+            return null;
+        });
+    }
 
-@Override
-public CompletableFuture<Page> read(final From from, final Bytes prefix) {
-final Query query = new Query(from, prefix);
-final CompletableFuture<Page> page = new CompletableFuture<>();
-if (!(from instanceof From.After)) {
-// A subscription must begin before the events that are published after it.
-send(ordered, query, page);
-return page;
-}
-final CompletableFuture<Page> earlier = shared.putIfAbsent(query, page);
-if (earlier != null) { return earlier; }
-send(pages, query, page);
-return page;
-}
+    @Override
+    public CompletableFuture<Page> read(final From from, final Bytes prefix) {
+        final Query query = new Query(from, prefix);
+        final CompletableFuture<Page> page = new CompletableFuture<>();
+        if (!(from instanceof From.After)) {
+            // A subscription must begin before the events that are published after it.
+            send(ordered, query, page);
+            return page;
+        }
+        final CompletableFuture<Page> earlier = shared.putIfAbsent(query, page);
+        if (earlier != null) {
+            return earlier;
+        }
+        send(pages, query, page);
+        return page;
+    }
 
-private void send(final Lane lane, final Query query, final CompletableFuture<Page> page) {
-// Each subscriber has one read at most, so these need no other bound.
-final var terms = new MapStore.Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
-final Place after = query.from instanceof From.After given ? given.place() : null;
-final boolean isFromNow = query.from instanceof From.Now;
-final Lane.Draft draft = (session, ms) -> new Call.ReadEvents(name, calls.mayCreate(), ms, after, isFromNow, StoredEvent.textOf(query.prefix));
-final long bytes = lane.equals(pages) ? READ_BYTES : query.prefix.length();
-final var unused = calls.call(lane, Lane.Kind.REPEATABLE, bytes, terms, draft, answer -> ((Answer.Events) answer).toPage()).whenComplete((read, failure) -> {
-shared.remove(query, page);
-if (failure == null) {
-isFailing.set(false);
-page.complete(read);
-} else {
-page.completeExceptionally(onReadFailed(failure.getCause()));
-}
-});
-}
+    private void send(final Lane lane, final Query query, final CompletableFuture<Page> page) {
+        // Each subscriber has one read at most, so these need no other bound.
+        final var terms = new MapStore.Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
+        final Place after = query.from instanceof From.After given ? given.place() : null;
+        final boolean isFromNow = query.from instanceof From.Now;
+        final Lane.Draft draft = (session, ms) ->
+                new Call.ReadEvents(name, calls.mayCreate(), ms, after, isFromNow, StoredEvent.textOf(query.prefix));
+        final long bytes = lane.equals(pages) ? READ_BYTES : query.prefix.length();
+        final var unused = calls.call(
+                        lane, Lane.Kind.REPEATABLE, bytes, terms, draft, answer -> ((Answer.Events) answer).toPage())
+                .whenComplete((read, failure) -> {
+                    shared.remove(query, page);
+                    if (failure == null) {
+                        isFailing.set(false);
+                        page.complete(read);
+                    } else {
+                        page.completeExceptionally(onReadFailed(failure.getCause()));
+                    }
+                });
+    }
 
-/** Only the end of the topic ends its subscriptions. A token that is refused, for example, may be replaced. */
-private Throwable onReadFailed(final Throwable cause) {
-if (isClosed() || (cause instanceof NotDoneException notDone && notDone.explanation().equals(calls.state.absence()))) { return cause; }
-if (!isFailing.getAndSet(true)) { Loop.LOG.warn("The subscribers of {} are waiting: {}", calls.state, cause.getMessage()); }
-if (!isRetryDue.getAndSet(true)) {
-calls.loop.after(RETRY_AFTER, () -> {
-isRetryDue.set(false);
-tellFollowers();
-});
-}
-return new NotDoneException(Reason.NOT_READY, cause.toString());
-}
+    /** Only the end of the topic ends its subscriptions. A token that is refused, for example, may be replaced. */
+    private Throwable onReadFailed(final Throwable cause) {
+        if (isClosed()
+                || (cause instanceof NotDoneException notDone
+                        && notDone.explanation().equals(calls.state.absence()))) {
+            return cause;
+        }
+        if (!isFailing.getAndSet(true)) {
+            Loop.LOG.warn("The subscribers of {} are waiting: {}", calls.state, cause.getMessage());
+        }
+        if (!isRetryDue.getAndSet(true)) {
+            calls.loop.after(RETRY_AFTER, () -> {
+                isRetryDue.set(false);
+                tellFollowers();
+            });
+        }
+        return new NotDoneException(Reason.NOT_READY, cause.toString());
+    }
 
-private void tellFollowers() {
-shared.clear();
-followers.forEach(Runnable::run);
-}
+    private void tellFollowers() {
+        shared.clear();
+        followers.forEach(Runnable::run);
+    }
 
-@Override
-public Subscription follow(final Runnable onChanged) {
-final Subscription watch = calls.watch((session, id) -> new Call.WatchTopic(session, id, name), keys -> tellFollowers());
-followers.add(onChanged);
-return () -> {
-followers.remove(onChanged);
-watch.close();
-};
-}
+    @Override
+    public Subscription follow(final Runnable onChanged) {
+        final Subscription watch =
+                calls.watch((session, id) -> new Call.WatchTopic(session, id, name), keys -> tellFollowers());
+        followers.add(onChanged);
+        return () -> {
+            followers.remove(onChanged);
+            watch.close();
+        };
+    }
 
-@Override
-public Executor callbacks() { return calls.loop.transport.callbacks(); }
+    @Override
+    public Executor callbacks() {
+        return calls.loop.transport.callbacks();
+    }
 
-@Override
-public Optional<String> ended() { return isClosed() ? Optional.of("the topic is closed") : Optional.empty(); }
+    @Override
+    public Optional<String> ended() {
+        return isClosed() ? Optional.of("the topic is closed") : Optional.empty();
+    }
 
-@Override
-public boolean isClosed() { return calls.isClosed(); }
+    @Override
+    public boolean isClosed() {
+        return calls.isClosed();
+    }
 
-@Override
-public void close() { calls.close(); }
+    @Override
+    public void close() {
+        calls.close();
+    }
 }

@@ -27,9 +27,11 @@ final class ClientWatches {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     /** Makes the call that tells a session of a watch. */
-interface Request { Call toCall(String session, long id); }
+    interface Request {
+        Call toCall(String session, long id);
+    }
 
-record Watch(StateCalls owner, Request request, Consumer<Optional<List<Bytes>>> onChanged) {}
+    record Watch(StateCalls owner, Request request, Consumer<Optional<List<Bytes>>> onChanged) {}
 
     private final Loop loop;
     private final Attachment attachment;
@@ -65,17 +67,14 @@ record Watch(StateCalls owner, Request request, Consumer<Optional<List<Bytes>>> 
         if (watch == null || session == null || !registering.add(id)) {
             return;
         }
-        call(
-                (now, timeoutMs) ->
-                        watch.request.toCall(now.id, id),
-                answer -> {
-                    registering.remove(id);
-                    if (!(answer instanceof Answer.Done) || !session.equals(attachment.session())) {
-                        loop.after(RETRY_AFTER, () -> register(id));
-                    }
-                    // So a watch for which the node has no room still reads its entries each second.
-                    watch.onChanged.accept(Optional.empty());
-                });
+        call((now, timeoutMs) -> watch.request.toCall(now.id, id), answer -> {
+            registering.remove(id);
+            if (!(answer instanceof Answer.Done) || !session.equals(attachment.session())) {
+                loop.after(RETRY_AFTER, () -> register(id));
+            }
+            // So a watch for which the node has no room still reads its entries each second.
+            watch.onChanged.accept(Optional.empty());
+        });
     }
 
     private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {

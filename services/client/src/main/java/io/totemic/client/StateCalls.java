@@ -6,11 +6,11 @@ package io.totemic.client;
 
 import io.totemic.calls.Reply;
 import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.StateName;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Subscription;
 import io.totemic.map.core.Bytes;
-import io.totemic.membership.core.StateName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,79 +22,126 @@ import java.util.function.Function;
 
 /** The calls of a client to one replicated state, from its creation to its closing. Safe from any thread. */
 final class StateCalls {
-private static final Duration DRAIN = Duration.ofSeconds(1);
+    private static final Duration DRAIN = Duration.ofSeconds(1);
 
-final Loop loop;
-final StateName state;
+    final Loop loop;
+    final StateName state;
 
-private final Attachment attachment;
-private final ClientWatches watches;
-private final Duration timeout;
-private final List<Lane> lanes = new CopyOnWriteArrayList<>();
-private final CompletableFuture<Void> closed = new CompletableFuture<>();
-private final CompletableFuture<Void> drained = new CompletableFuture<>();
-private volatile boolean mayCreate;
+    private final Attachment attachment;
+    private final ClientWatches watches;
+    private final Duration timeout;
+    private final List<Lane> lanes = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private volatile boolean mayCreate;
 
-StateCalls(final Loop loop, final Attachment attachment, final ClientWatches watches, final StateName state, final Duration timeout, final boolean mayCreate) {
-this.loop = loop; this.attachment = attachment; this.watches = watches; this.state = state; this.timeout = timeout; this.mayCreate = mayCreate;
-}
+    StateCalls(
+            final Loop loop,
+            final Attachment attachment,
+            final ClientWatches watches,
+            final StateName state,
+            final Duration timeout,
+            final boolean mayCreate) {
+        this.loop = loop;
+        this.attachment = attachment;
+        this.watches = watches;
+        this.state = state;
+        this.timeout = timeout;
+        this.mayCreate = mayCreate;
+    }
 
-/** A lane that is resumed and closed with this state. */
-Lane newLane() {
-final Lane lane = new Lane(loop, attachment);
-lanes.add(lane);
-return lane;
-}
+    /** A lane that is resumed and closed with this state. */
+    Lane newLane() {
+        final Lane lane = new Lane(loop, attachment);
+        lanes.add(lane);
+        return lane;
+    }
 
-/** Called by the loop when the node may serve again. */
-void resume() { lanes.forEach(Lane::send); }
+    /** Called by the loop when the node may serve again. */
+    void resume() {
+        lanes.forEach(Lane::send);
+    }
 
-/** False once the state has answered, so that a later call does not bring back one that was destroyed. */
-boolean mayCreate() { return mayCreate; }
+    /** False once the state has answered, so that a later call does not bring back one that was destroyed. */
+    boolean mayCreate() {
+        return mayCreate;
+    }
 
-/** Completes on the loop, and fails with {@link NotDoneException}. Cancelling it withdraws the call. */
-<T> CompletableFuture<T> call(final Lane lane, final Lane.Kind kind, final long bytes, final MapStore.Terms terms, final Lane.Draft draft, final Function<Answer, T> read) {
-final CompletableFuture<Lane.Result> sent = lane.add(kind, bytes, terms, draft);
-final CompletableFuture<T> done = sent.thenApply(result -> {
-if (result.answer() instanceof Answer.NotDone notDone) { throw new NotDoneException(notDone.reason(), notDone.explanation()); }
-mayCreate = false;
-return read.apply(result.answer());
-});
-final var unused = done.whenComplete((value, failure) -> { if (done.isCancelled()) { sent.cancel(false); } });
-return done;
-}
+    /** Completes on the loop, and fails with {@link NotDoneException}. Cancelling it withdraws the call. */
+    <T> CompletableFuture<T> call(
+            final Lane lane,
+            final Lane.Kind kind,
+            final long bytes,
+            final MapStore.Terms terms,
+            final Lane.Draft draft,
+            final Function<Answer, T> read) {
+        final CompletableFuture<Lane.Result> sent = lane.add(kind, bytes, terms, draft);
+        final CompletableFuture<T> done = sent.thenApply(result -> {
+            if (result.answer() instanceof Answer.NotDone notDone) {
+                throw new NotDoneException(notDone.reason(), notDone.explanation());
+            }
+            mayCreate = false;
+            return read.apply(result.answer());
+        });
+        final var unused = done.whenComplete((value, failure) -> {
+            if (done.isCancelled()) {
+                sent.cancel(false);
+            }
+        });
+        return done;
+    }
 
-/** The same for the application: it has the client's timeout, and completes on a thread that may block. */
-<T> CompletionStage<T> callBack(final Lane lane, final Lane.Kind kind, final long bytes, final Lane.Draft draft, final Function<Answer, T> read) {
-final var terms = new MapStore.Terms(loop.nowNs() + timeout.toNanos(), false);
-final CompletableFuture<T> sent = call(lane, kind, bytes, terms, draft, read);
-final Reply<T> reply = new Reply<>();
-reply.onAbandoned(() -> sent.cancel(false));
-final var unused = sent.whenCompleteAsync((value, failure) -> {
-if (failure == null) { reply.deliver(value); } else { reply.fail(failure); }
-}, loop.transport.callbacks());
-return reply;
-}
+    /** The same for the application: it has the client's timeout, and completes on a thread that may block. */
+    <T> CompletionStage<T> callBack(
+            final Lane lane,
+            final Lane.Kind kind,
+            final long bytes,
+            final Lane.Draft draft,
+            final Function<Answer, T> read) {
+        final var terms = new MapStore.Terms(loop.nowNs() + timeout.toNanos(), false);
+        final CompletableFuture<T> sent = call(lane, kind, bytes, terms, draft, read);
+        final Reply<T> reply = new Reply<>();
+        reply.onAbandoned(() -> sent.cancel(false));
+        final var unused = sent.whenCompleteAsync(
+                (value, failure) -> {
+                    if (failure == null) {
+                        reply.deliver(value);
+                    } else {
+                        reply.fail(failure);
+                    }
+                },
+                loop.transport.callbacks());
+        return reply;
+    }
 
-Subscription watch(final ClientWatches.Request request, final Consumer<Optional<List<Bytes>>> onChanged) {
-return isClosed() ? () -> {} : watches.add(new ClientWatches.Watch(this, request, onChanged));
-}
+    Subscription watch(final ClientWatches.Request request, final Consumer<Optional<List<Bytes>>> onChanged) {
+        return isClosed() ? () -> {} : watches.add(new ClientWatches.Watch(this, request, onChanged));
+    }
 
-boolean isClosed() { return closed.isDone(); }
+    boolean isClosed() {
+        return closed.isDone();
+    }
 
-/** The action must be short. */
-void onClosed(final Runnable action) { final var unused = closed.thenRun(action); }
+    /** The action must be short. */
+    void onClosed(final Runnable action) {
+        final var unused = closed.thenRun(action);
+    }
 
-void close() {
-if (closed.complete(null)) {
-loop.run(() -> {
-watches.removeAllOf(this);
-final String why = "the " + state.kind().noun() + " is closed";
-final var unused = CompletableFuture.allOf(lanes.stream().map(lane -> lane.close(why, DRAIN)).toArray(CompletableFuture<?>[]::new)).thenRun(() -> drained.complete(null));
-});
-}
-}
+    void close() {
+        if (closed.complete(null)) {
+            loop.run(() -> {
+                watches.removeAllOf(this);
+                final String why = "the " + state.kind().noun() + " is closed";
+                final var unused = CompletableFuture.allOf(lanes.stream()
+                                .map(lane -> lane.close(why, DRAIN))
+                                .toArray(CompletableFuture<?>[]::new))
+                        .thenRun(() -> drained.complete(null));
+            });
+        }
+    }
 
-/** Completes when the state is closed, and its last calls are over. */
-CompletableFuture<Void> whenDrained() { return drained; }
+    /** Completes when the state is closed, and its last calls are over. */
+    CompletableFuture<Void> whenDrained() {
+        return drained;
+    }
 }

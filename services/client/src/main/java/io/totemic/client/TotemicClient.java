@@ -11,6 +11,7 @@ import io.totemic.calls.Deadline;
 import io.totemic.calls.Grant;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport;
 import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
@@ -18,10 +19,8 @@ import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
-import io.totemic.map.MapStore;
 import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
-import io.totemic.membership.core.StateName;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TypedTopic;
@@ -184,40 +183,56 @@ public final class TotemicClient implements Coordinator {
 
     /** A map with generic types, such as {@code new PayloadType<List<Order>>() {}}. */
     public <K, V> SharedMap<K, V> map(final String name, final PayloadType<K> keys, final PayloadType<V> values) {
-        return open(StateName.Kind.MAP.named(name), List.of(keys.type(), values.type()),
-                calls -> new RemoteMap<>(new ClientMap(calls), PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values), timeout));
+        return open(
+                StateName.Kind.MAP.named(name),
+                List.of(keys.type(), values.type()),
+                calls -> new RemoteMap<>(
+                        new ClientMap(calls), PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values), timeout));
     }
 
     /** A map with codecs of your own, which all its users must share. */
     public <K, V> SharedMap<K, V> map(final String name, final PayloadCodec<K> keys, final PayloadCodec<V> values) {
-        return open(StateName.Kind.MAP.named(name), List.of(keys, values), calls -> new RemoteMap<>(new ClientMap(calls), keys, values, timeout));
+        return open(
+                StateName.Kind.MAP.named(name),
+                List.of(keys, values),
+                calls -> new RemoteMap<>(new ClientMap(calls), keys, values, timeout));
     }
 
     @Override
-public <T> Topic<T> topic(final String name, final Class<T> values) { return topic(name, PayloadType.of(values)); }
+    public <T> Topic<T> topic(final String name, final Class<T> values) {
+        return topic(name, PayloadType.of(values));
+    }
 
-/** A topic with a generic type. */
-public <T> Topic<T> topic(final String name, final PayloadType<T> values) {
-return open(StateName.Kind.TOPIC.named(name), List.of(values.type()), calls -> new TypedTopic<>(name, new ClientTopic(calls), PlainPayloads.codecOf(values)));
-}
+    /** A topic with a generic type. */
+    public <T> Topic<T> topic(final String name, final PayloadType<T> values) {
+        return open(
+                StateName.Kind.TOPIC.named(name),
+                List.of(values.type()),
+                calls -> new TypedTopic<>(name, new ClientTopic(calls), PlainPayloads.codecOf(values)));
+    }
 
-/** A topic with a codec of your own, which all its users must share. */
-public <T> Topic<T> topic(final String name, final PayloadCodec<T> values) {
-return open(StateName.Kind.TOPIC.named(name), List.of(values), calls -> new TypedTopic<>(name, new ClientTopic(calls), values));
-}
+    /** A topic with a codec of your own, which all its users must share. */
+    public <T> Topic<T> topic(final String name, final PayloadCodec<T> values) {
+        return open(
+                StateName.Kind.TOPIC.named(name),
+                List.of(values),
+                calls -> new TypedTopic<>(name, new ClientTopic(calls), values));
+    }
 
-@SuppressWarnings("unchecked") // the types are compared
-private synchronized <S> S open(final StateName state, final List<?> types, final Function<StateCalls, S> typed) {
-state.kind().check(state.name());
-checkOpen();
-states.values().removeIf(open -> open.calls.isClosed());
-final OpenState open = states.computeIfAbsent(state.group(), same -> {
-final StateCalls calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates);
-return new OpenState(types, calls, typed.apply(calls));
-});
-if (!open.types.equals(types)) { throw new IllegalArgumentException(state + " is open with " + open.types + ", not " + types); }
-return (S) open.typed;
-}
+    @SuppressWarnings("unchecked") // the types are compared
+    private synchronized <S> S open(final StateName state, final List<?> types, final Function<StateCalls, S> typed) {
+        state.kind().check(state.name());
+        checkOpen();
+        states.values().removeIf(open -> open.calls.isClosed());
+        final OpenState open = states.computeIfAbsent(state.group(), same -> {
+            final StateCalls calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates);
+            return new OpenState(types, calls, typed.apply(calls));
+        });
+        if (!open.types.equals(types)) {
+            throw new IllegalArgumentException(state + " is open with " + open.types + ", not " + types);
+        }
+        return (S) open.typed;
+    }
 
     @Override
     public synchronized Election election(final String name) {

@@ -21,6 +21,9 @@ import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Snapshot;
 import io.totemic.replicated.Place;
+import io.totemic.topic.From;
+import io.totemic.topic.Topic;
+import io.totemic.topic.TypedTopic;
 import java.io.File;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -47,6 +50,7 @@ final class WithoutPekkoTest {
 
     private static final class OneEntry extends RealTimeTransport {
         private List<Answer.Item> entries = List.of();
+        private List<Answer.Event> events = List.of();
 
         @Override
         public List<String> servers() {
@@ -78,6 +82,13 @@ final class WithoutPekkoTest {
                         .map(edit -> new Answer.Item(edit.key(), edit.value(), PLACE))
                         .toList();
                 return new Answer.Written(PLACE, true, null);
+            }
+            if (call instanceof Call.Publish publish) {
+                events = List.of(new Answer.Event(PLACE, publish.key(), publish.value()));
+                return new Answer.AtPlace(PLACE);
+            }
+            if (call instanceof Call.ReadEvents read) {
+                return new Answer.Events(Place.NONE, null, read.after() == null ? events : List.of(), PLACE, false);
             }
             return call instanceof Call.ToMap
                     ? new Answer.Entries(PLACE, entries.size(), entries, null)
@@ -126,6 +137,19 @@ final class WithoutPekkoTest {
     }
 
     @Test
+    void shouldPublishAndSubscribe() throws Exception {
+        final Room room = new Room(Set.of("a"), Map.of(), Optional.empty());
+        try (TotemicClient client = TotemicClient.over(new OneEntry())) {
+            final Topic<Room> topic = client.topic("rooms", Room.class);
+            final CompletableFuture<Room> told = new CompletableFuture<>();
+            topic.publish("a", room);
+            topic.subscribe(From.oldest(), "", (place, key, value) -> told.complete(value));
+
+            assertThat(told.get()).isEqualTo(room);
+        }
+    }
+
+    @Test
     void shouldLockAndLead() throws Exception {
         try (TotemicClient client = TotemicClient.over(new OneEntry())) {
             final CompletableFuture<Place> elected = new CompletableFuture<>();
@@ -151,8 +175,13 @@ final class WithoutPekkoTest {
 
     @Test
     void shouldLetFrameworksInspectItsObjects() {
-        for (final Class<?> type :
-                List.of(TotemicClient.class, RemoteMap.class, FencedLock.class, ClientElection.class, Snapshot.class)) {
+        for (final Class<?> type : List.of(
+                TotemicClient.class,
+                RemoteMap.class,
+                TypedTopic.class,
+                FencedLock.class,
+                ClientElection.class,
+                Snapshot.class)) {
             assertThat(type.getDeclaredMethods()).isNotEmpty();
             assertThat(type.getDeclaredFields()).isNotEmpty();
         }

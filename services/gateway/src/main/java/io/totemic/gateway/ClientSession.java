@@ -132,12 +132,14 @@ final class ClientSession {
     }
 
     Answer onWatch(final Watches.Watch watch) {
-if (watch.equals(watches.get(watch.id()))) { return new Answer.Done(); }
-onUnwatch(watch.id());
-if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
-return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
-}
-watches.put(watch.id(), watch);
+        if (watch.equals(watches.get(watch.id()))) {
+            return new Answer.Done();
+        }
+        onUnwatch(watch.id());
+        if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
+            return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
+        }
+        watches.put(watch.id(), watch);
         return new Answer.Done();
     }
 

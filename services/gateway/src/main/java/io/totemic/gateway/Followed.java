@@ -20,17 +20,25 @@ import java.util.function.Supplier;
  * @param takeChanges gives the keys that have changed; empty if anything may have
  */
 record Followed(BooleanSupplier isClosed, Supplier<Optional<SortedSet<Bytes>>> takeChanges, Subscription subscription) {
-static Followed of(final ProxyMap map, final Runnable onChanged) {
-map.follow(onChanged);
-return new Followed(map::isClosed, map::takeChanges, map::unfollow);
-}
+    static Followed of(final ProxyMap map, final Runnable onChanged) {
+        map.follow(onChanged);
+        return new Followed(map::isClosed, map::takeChanges, map::unfollow);
+    }
 
-/** For a state that says only that it has changed, and says so each time. */
-static Followed of(final BooleanSupplier isClosed, final Function<Runnable, Subscription> follow, final Runnable onChanged) {
-final AtomicBoolean isAnnounced = new AtomicBoolean();
-return new Followed(isClosed, () -> {
-isAnnounced.set(false);
-return Optional.empty();
-}, follow.apply(() -> { if (!isAnnounced.getAndSet(true)) { onChanged.run(); } }));
-}
+    /** For a state that says only that it has changed, and says so each time. */
+    static Followed of(
+            final BooleanSupplier isClosed, final Function<Runnable, Subscription> follow, final Runnable onChanged) {
+        final AtomicBoolean isAnnounced = new AtomicBoolean();
+        return new Followed(
+                isClosed,
+                () -> {
+                    isAnnounced.set(false);
+                    return Optional.empty();
+                },
+                follow.apply(() -> {
+                    if (!isAnnounced.getAndSet(true)) {
+                        onChanged.run();
+                    }
+                }));
+    }
 }

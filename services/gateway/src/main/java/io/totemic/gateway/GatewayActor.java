@@ -11,11 +11,11 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.StateName;
 import io.totemic.lock.ProxyLock;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.QuorumLease;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,8 +67,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final States states;
     private final Watches watches;
     private final RunningCalls running = new RunningCalls();
-private final MapRequests maps;
-private final TopicRequests topics = new TopicRequests(running);
+    private final MapRequests maps;
+    private final TopicRequests topics = new TopicRequests(running);
     private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
     private final List<Arrival> opening = new ArrayList<>();
     private boolean isLeaving;
@@ -137,7 +137,8 @@ private final TopicRequests topics = new TopicRequests(running);
         if (isLeaving && (sessions.isEmpty() || clock.nowNs() - leavingSinceNs >= MOVED_WITHIN_NS)) {
             user.letGo();
         }
-        final boolean isIdle = sessions.isEmpty() && opening.isEmpty() && running.isIdle() && maps.isIdle() && states.isIdle();
+        final boolean isIdle =
+                sessions.isEmpty() && opening.isEmpty() && running.isIdle() && maps.isIdle() && states.isIdle();
         if (!isIdle && !timers.isTimerActive(TICK)) {
             timers.startSingleTimer(TICK, new GatewaySignal.Tick(), TICK);
         }
@@ -148,7 +149,7 @@ private final TopicRequests topics = new TopicRequests(running);
         opening.removeIf(this::tryToMake);
         watches.onTick();
         running.onTick(nowNs);
-maps.onTick(nowNs);
+        maps.onTick(nowNs);
         for (final ClientSession session : List.copyOf(sessions.values())) {
             review(session);
             if (session.hasRunOut(nowNs)) {
@@ -184,14 +185,17 @@ maps.onTick(nowNs);
         for (final Question question : arrival.questions) {
             refuseIfHopeless(question);
             arePrepared &= question.isAnswered() || states.prepare(question, nowNs);
-            waitNs =
-                    question.call() instanceof Call.ToState call ? Math.min(waitNs, RunningCalls.timeoutNs(call)) : waitNs;
+            waitNs = question.call() instanceof Call.ToState call
+                    ? Math.min(waitNs, RunningCalls.timeoutNs(call))
+                    : waitNs;
         }
         if (!arePrepared && nowNs - arrival.atNs < waitNs) {
             return false;
         }
-        if (!arePrepared) { refuseHindered(arrival); }
-for (final Question question : arrival.questions) {
+        if (!arePrepared) {
+            refuseHindered(arrival);
+        }
+        for (final Question question : arrival.questions) {
             // An earlier call of the batch may have closed the session.
             refuseIfHopeless(question);
             if (!question.isAnswered()) {
@@ -208,16 +212,18 @@ for (final Question question : arrival.questions) {
     }
 
     /** Asks each state once, so that no call overtakes an earlier one because the state has just begun to serve. */
-private void refuseHindered(final Arrival arrival) {
-final Map<StateName, Optional<String>> obstacles = new HashMap<>();
-for (final Question question : arrival.questions) {
-if (question.call() instanceof Call.ToState call) {
-obstacles.computeIfAbsent(call.state(), states::obstacleOf).ifPresent(why -> question.refuse(Reason.NOT_READY, call.state() + " does not serve: " + why));
-}
-}
-}
+    private void refuseHindered(final Arrival arrival) {
+        final Map<StateName, Optional<String>> obstacles = new HashMap<>();
+        for (final Question question : arrival.questions) {
+            if (question.call() instanceof Call.ToState call) {
+                obstacles
+                        .computeIfAbsent(call.state(), states::obstacleOf)
+                        .ifPresent(why -> question.refuse(Reason.NOT_READY, call.state() + " does not serve: " + why));
+            }
+        }
+    }
 
-private static String sessionOf(final Call call) {
+    private static String sessionOf(final Call call) {
         if (call instanceof Call.InSession in) {
             return String.valueOf(in.session());
         }
@@ -257,8 +263,11 @@ private static String sessionOf(final Call call) {
                             },
                             () -> states.refuseAbsent(question, call));
         } else if (question.call() instanceof Call.ToTopic call) {
-states.topic(call.topic()).ifPresentOrElse(topic -> topics.begin(question, topic, arrivedNs), () -> states.refuseAbsent(question, call));
-} else if (session == null) {
+            states.topic(call.topic())
+                    .ifPresentOrElse(
+                            topic -> topics.begin(question, topic, arrivedNs),
+                            () -> states.refuseAbsent(question, call));
+        } else if (session == null) {
             openSession(question);
         } else {
             makeInSession(question, session, arrivedNs);
@@ -297,9 +306,11 @@ states.topic(call.topic()).ifPresentOrElse(topic -> topics.begin(question, topic
             session.onDowngrade(question, downgrade.id(), arrivedNs);
         } else if (call instanceof Call.Watch watch) {
             final StateName map = StateName.Kind.MAP.named(watch.map());
-question.answer(session.onWatch(new Watches.Watch(session, watch.id(), map, watch.key().bytes(), watch.prefix())));
-} else if (call instanceof Call.WatchTopic watch) {
-question.answer(session.onWatch(new Watches.Watch(session, watch.id(), StateName.Kind.TOPIC.named(watch.topic()))));
+            question.answer(session.onWatch(
+                    new Watches.Watch(session, watch.id(), map, watch.key().bytes(), watch.prefix())));
+        } else if (call instanceof Call.WatchTopic watch) {
+            question.answer(
+                    session.onWatch(new Watches.Watch(session, watch.id(), StateName.Kind.TOPIC.named(watch.topic()))));
         } else if (call instanceof Call.Unwatch unwatch) {
             session.onUnwatch(unwatch.id());
             question.answer(new Answer.Done());

@@ -4,7 +4,7 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.membership.core.StateName;
+import io.totemic.client.wire.StateName;
 import java.util.List;
 
 /** The messages of the gateway's actor. */

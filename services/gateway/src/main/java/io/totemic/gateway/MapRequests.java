@@ -9,10 +9,8 @@ import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
-import io.totemic.client.wire.Limits;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
-import io.totemic.map.NotDoneException;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
 import io.totemic.map.core.Bytes;
@@ -21,20 +19,15 @@ import io.totemic.map.core.Stored;
 import io.totemic.payload.PlainPayloads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 
 /** The calls of clients to maps. Part of the actor; answers come on the threads of the maps. */
 final class MapRequests {
-    
 
     private static final Bytes FIRST_BOUND_KEY = Bytes.of(new byte[] {2});
-
-    
 
     private record Eviction(ProxyMap map, long session, CompletableFuture<Boolean> isComplete) {
         static Eviction begin(final ProxyMap map, final long session) {
@@ -47,11 +40,9 @@ final class MapRequests {
     private final List<Eviction> evictions = new ArrayList<>();
 
     MapRequests(final SchedulerClock clock, final RunningCalls running) {
-this.running = running;
+        this.running = running;
         scans = new Scans(clock);
     }
-
-    
 
     void begin(final Question question, final ProxyMap map, final long session, final long arrivedNs) {
         final Call.ToMap call = (Call.ToMap) question.call();
@@ -135,6 +126,6 @@ this.running = running;
     }
 
     boolean isIdle() {
-        return  evictions.isEmpty() && scans.isIdle();
+        return evictions.isEmpty() && scans.isIdle();
     }
 }

@@ -19,48 +19,64 @@ import java.util.function.BooleanSupplier;
 
 /** The calls of clients that states are working on, with their deadlines. Part of the actor; answers come on any thread. */
 final class RunningCalls {
-private static final long TIMEOUT_MS = 5_000;
+    private static final long TIMEOUT_MS = 5_000;
 
-/** How long a state may take to say what became of a call whose time is over. */
-private static final long VERDICT_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How long a state may take to say what became of a call whose time is over. */
+    private static final long VERDICT_NS = TimeUnit.SECONDS.toNanos(1);
 
-private record Running(Question question, Call.ToState call, Future<?> interest, long deadlineNs) {
-void giveUp() {
-question.refuse(call.mayChange() ? Reason.UNKNOWN : Reason.NOT_READY, "the " + call.state().kind().noun() + " has not answered within the timeout");
-}
-}
+    private record Running(Question question, Call.ToState call, Future<?> interest, long deadlineNs) {
+        void giveUp() {
+            question.refuse(
+                    call.mayChange() ? Reason.UNKNOWN : Reason.NOT_READY,
+                    "the " + call.state().kind().noun() + " has not answered within the timeout");
+        }
+    }
 
-private final List<Running> running = new ArrayList<>();
+    private final List<Running> running = new ArrayList<>();
 
-static long timeoutNs(final Call.ToState call) {
-return TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(Limits.CALL_TIMEOUT_MAX.toMillis(), Objects.requireNonNullElse(call.timeoutMs(), TIMEOUT_MS))));
-}
+    static long timeoutNs(final Call.ToState call) {
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(
+                0,
+                Math.min(
+                        Limits.CALL_TIMEOUT_MAX.toMillis(), Objects.requireNonNullElse(call.timeoutMs(), TIMEOUT_MS))));
+    }
 
-/** Answers the question with the outcome, and cancels {@code interest} when its time is over. */
-void add(final Question question, final CompletionStage<Answer> outcome, final Future<?> interest, final BooleanSupplier isClosed, final long arrivedNs) {
-final Call.ToState call = (Call.ToState) question.call();
-final Running added = new Running(question, call, interest, arrivedNs + timeoutNs(call));
-running.add(added);
-outcome.whenComplete((answer, failure) -> {
-if (failure == null) {
-question.answer(answer);
-} else if (failure.getCause() instanceof NotDoneException notDone) {
-// Another node may still have the state.
-final boolean hasEnded = notDone.reason() == Reason.REFUSED && isClosed.getAsBoolean();
-question.refuse(hasEnded ? Reason.NOT_READY : notDone.reason(), notDone.explanation());
-} else {
-added.giveUp();
-}
-});
-}
+    /** Answers the question with the outcome, and cancels {@code interest} when its time is over. */
+    void add(
+            final Question question,
+            final CompletionStage<Answer> outcome,
+            final Future<?> interest,
+            final BooleanSupplier isClosed,
+            final long arrivedNs) {
+        final Call.ToState call = (Call.ToState) question.call();
+        final Running added = new Running(question, call, interest, arrivedNs + timeoutNs(call));
+        running.add(added);
+        outcome.whenComplete((answer, failure) -> {
+            if (failure == null) {
+                question.answer(answer);
+            } else if (failure.getCause() instanceof NotDoneException notDone) {
+                // Another node may still have the state.
+                final boolean hasEnded = notDone.reason() == Reason.REFUSED && isClosed.getAsBoolean();
+                question.refuse(hasEnded ? Reason.NOT_READY : notDone.reason(), notDone.explanation());
+            } else {
+                added.giveUp();
+            }
+        });
+    }
 
-void onTick(final long nowNs) {
-running.removeIf(call -> call.question.isAnswered());
-for (final Running call : running) {
-if (nowNs - call.deadlineNs >= VERDICT_NS) { call.giveUp(); }
-if (nowNs - call.deadlineNs >= 0) { call.interest.cancel(false); }
-}
-}
+    void onTick(final long nowNs) {
+        running.removeIf(call -> call.question.isAnswered());
+        for (final Running call : running) {
+            if (nowNs - call.deadlineNs >= VERDICT_NS) {
+                call.giveUp();
+            }
+            if (nowNs - call.deadlineNs >= 0) {
+                call.interest.cancel(false);
+            }
+        }
+    }
 
-boolean isIdle() { return running.isEmpty(); }
+    boolean isIdle() {
+        return running.isEmpty();
+    }
 }

@@ -7,12 +7,12 @@ package io.totemic.gateway;
 import io.totemic.TotemicNode;
 import io.totemic.calls.OpenStates;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.Locks;
 import io.totemic.lock.ProxyLock;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
-import io.totemic.membership.core.StateName;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.topic.ProxyTopic;
@@ -52,35 +52,37 @@ final class States {
         return open.find(ProxyMap.groupOf(name), ProxyMap.class, ProxyMap::isClosed);
     }
 
-    Optional<ProxyTopic> topic(final String name) { return open.find(ProxyTopic.GROUP_PREFIX + name, ProxyTopic.class, ProxyTopic::isClosed); }
+    Optional<ProxyTopic> topic(final String name) {
+        return open.find(ProxyTopic.GROUP_PREFIX + name, ProxyTopic.class, ProxyTopic::isClosed);
+    }
 
-/** Empty while the state is not open. */
-Optional<Followed> follow(final StateName state, final Runnable onChanged) {
-return switch (state.kind()) {
-case MAP -> map(state.name()).map(map -> Followed.of(map, onChanged));
-case TOPIC -> topic(state.name()).map(topic -> Followed.of(topic::isClosed, topic::follow, onChanged));
-};
-}
+    /** Empty while the state is not open. */
+    Optional<Followed> follow(final StateName state, final Runnable onChanged) {
+        return switch (state.kind()) {
+            case MAP -> map(state.name()).map(map -> Followed.of(map, onChanged));
+            case TOPIC -> topic(state.name()).map(topic -> Followed.of(topic::isClosed, topic::follow, onChanged));
+        };
+    }
 
-private boolean isOpen(final StateName state) {
-return switch (state.kind()) {
-case MAP -> map(state.name()).isPresent();
-case TOPIC -> topic(state.name()).isPresent();
-};
-}
+    private boolean isOpen(final StateName state) {
+        return switch (state.kind()) {
+            case MAP -> map(state.name()).isPresent();
+            case TOPIC -> topic(state.name()).isPresent();
+        };
+    }
 
-/**
- * Why an open state is given no calls now: they would end as unknown if it did not serve in time. A map says by itself
- * whether it has sent a call.
- */
-Optional<String> obstacleOf(final StateName state) {
-return switch (state.kind()) {
-case MAP -> Optional.empty();
-case TOPIC -> topic(state.name()).flatMap(ProxyTopic::obstacle);
-};
-}
+    /**
+     * Why an open state is given no calls now: they would end as unknown if it did not serve in time. A map says by itself
+     * whether it has sent a call.
+     */
+    Optional<String> obstacleOf(final StateName state) {
+        return switch (state.kind()) {
+            case MAP -> Optional.empty();
+            case TOPIC -> topic(state.name()).flatMap(ProxyTopic::obstacle);
+        };
+    }
 
-Optional<Locks> table(final String name) {
+    Optional<Locks> table(final String name) {
         return open.find(ProxyLock.groupOf(name), Locks.class, Locks::isClosed);
     }
 
@@ -98,7 +100,8 @@ Optional<Locks> table(final String name) {
             }
             return question.isAnswered();
         }
-        return !(question.call() instanceof Call.ToState call) || obstacleOf(call.state()).isEmpty();
+        return !(question.call() instanceof Call.ToState call)
+                || obstacleOf(call.state()).isEmpty();
     }
 
     private boolean hasRoomFor(final Question question) {
@@ -136,8 +139,8 @@ Optional<Locks> table(final String name) {
         if (keeping.isEmpty()) {
             question.refuse(
                     Reason.NOT_READY,
-                    call.state() + " is not open on node " + node.self()
-                            + ", which is no keeper: open the " + call.state().kind().noun() + " in its application");
+                    call.state() + " is not open on node " + node.self() + ", which is no keeper: open the "
+                            + call.state().kind().noun() + " in its application");
         } else if (call.create() || delay.isPresent()) {
             question.refuse(
                     Reason.NOT_READY,

@@ -15,26 +15,32 @@ import java.util.concurrent.CompletionStage;
 
 /** The calls of clients to topics. The node holds nothing for a subscriber but its watch. Part of the actor. */
 final class TopicRequests {
-private final RunningCalls running;
+    private final RunningCalls running;
 
-TopicRequests(final RunningCalls running) { this.running = running; }
+    TopicRequests(final RunningCalls running) {
+        this.running = running;
+    }
 
-void begin(final Question question, final ProxyTopic topic, final long arrivedNs) {
-try {
-final CompletableFuture<Answer> outcome = make(question.call(), topic).toCompletableFuture();
-running.add(question, outcome, outcome, topic::isClosed, arrivedNs);
-} catch (final NotDoneException tooLarge) {
-question.refuse(tooLarge.reason(), tooLarge.explanation());
-}
-}
+    void begin(final Question question, final ProxyTopic topic, final long arrivedNs) {
+        try {
+            final CompletableFuture<Answer> outcome =
+                    make(question.call(), topic).toCompletableFuture();
+            running.add(question, outcome, outcome, topic::isClosed, arrivedNs);
+        } catch (final NotDoneException tooLarge) {
+            question.refuse(tooLarge.reason(), tooLarge.explanation());
+        }
+    }
 
-private static CompletionStage<Answer> make(final Call call, final ProxyTopic topic) {
-if (call instanceof Call.Publish publish) {
-return topic.publish(StoredEvent.keyOf(publish.key()), TopicStore.checked(publish.value())).thenApply(Answer.AtPlace::new);
-}
-if (call instanceof Call.ReadEvents read) {
-return topic.read(read.start(), StoredEvent.keyOf(read.prefix())).thenApply(Answer.Events::of);
-}
-return call instanceof Call.DestroyTopic ? topic.destroy().thenApply(done -> new Answer.Done()) : topic.lastPlace().thenApply(Answer.AtPlace::new);
-}
+    private static CompletionStage<Answer> make(final Call call, final ProxyTopic topic) {
+        if (call instanceof Call.Publish publish) {
+            return topic.publish(StoredEvent.keyOf(publish.key()), TopicStore.checked(publish.value()))
+                    .thenApply(Answer.AtPlace::new);
+        }
+        if (call instanceof Call.ReadEvents read) {
+            return topic.read(read.start(), StoredEvent.keyOf(read.prefix())).thenApply(Answer.Events::of);
+        }
+        return call instanceof Call.DestroyTopic
+                ? topic.destroy().thenApply(done -> new Answer.Done())
+                : topic.lastPlace().thenApply(Answer.AtPlace::new);
+    }
 }

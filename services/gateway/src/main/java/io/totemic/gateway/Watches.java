@@ -4,9 +4,8 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.membership.core.StateName;
-import io.totemic.state.ProxyMap;
-import io.totemic.state.core.Bytes;
+import io.totemic.client.wire.StateName;
+import io.totemic.map.core.Bytes;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -25,9 +24,11 @@ final class Watches {
     private static final int WATCH_BYTES = 400;
 
     record Watch(ClientSession session, long id, StateName state, Bytes key, boolean isPrefix) {
-/** A watch of all changes. */
-Watch(final ClientSession session, final long id, final StateName state) { this(session, id, state, Bytes.of(new byte[0]), true); }
-}
+        /** A watch of all changes. */
+        Watch(final ClientSession session, final long id, final StateName state) {
+            this(session, id, state, Bytes.of(new byte[0]), true);
+        }
+    }
 
     private static final class OfState {
         private final Map<Bytes, Set<Watch>> byKey = new TreeMap<>();
@@ -71,7 +72,8 @@ Watch(final ClientSession session, final long id, final StateName state) { this(
             state.prefixLengths.computeIfPresent(watch.key.length(), (length, count) -> count == 1 ? null : count - 1);
         }
         if (state.byKey.isEmpty()) {
-            Optional.ofNullable(byState.remove(watch.state).followed).ifPresent(followed -> followed.subscription().close());
+            Optional.ofNullable(byState.remove(watch.state).followed)
+                    .ifPresent(followed -> followed.subscription().close());
         }
     }
 
@@ -83,8 +85,8 @@ Watch(final ClientSession session, final long id, final StateName state) { this(
     private void follow(final StateName name, final OfState state) {
         if (state.followed == null || state.followed.isClosed().getAsBoolean()) {
             // The last news of a state that was closed may not have been collected.
-collect(name);
-state.followed = states.follow(name, () -> onChanged.accept(name)).orElse(null);
+            collect(name);
+            state.followed = states.follow(name, () -> onChanged.accept(name)).orElse(null);
             if (state.followed != null) {
                 noteAll(state);
             }
@@ -95,7 +97,10 @@ state.followed = states.follow(name, () -> onChanged.accept(name)).orElse(null);
     void collect(final StateName name) {
         final OfState state = byState.get(name);
         if (state != null && state.followed != null) {
-            state.followed.takeChanges().get().ifPresentOrElse(keys -> keys.forEach(key -> note(state, key)), () -> noteAll(state));
+            state.followed
+                    .takeChanges()
+                    .get()
+                    .ifPresentOrElse(keys -> keys.forEach(key -> note(state, key)), () -> noteAll(state));
         }
     }
 

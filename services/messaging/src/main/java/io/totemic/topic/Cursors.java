@@ -15,29 +15,33 @@ import java.util.Set;
  * their number costs the replica nothing. Safe from any thread.
  */
 final class Cursors {
-private final TopicStore store;
-private final Refresh waking;
-private final Set<Cursor<?>> all = new LinkedHashSet<>();
+    private final TopicStore store;
+    private final Refresh waking;
+    private final Set<Cursor<?>> all = new LinkedHashSet<>();
 
-/** Null while there is no subscriber. */
-private Subscription following;
+    /** Null while there is no subscriber. */
+    private Subscription following;
 
-Cursors(final TopicStore store) {
-this.store = store;
-waking = new Refresh(store.callbacks(), () -> current().forEach(Cursor::wake));
-}
+    Cursors(final TopicStore store) {
+        this.store = store;
+        waking = new Refresh(store.callbacks(), () -> current().forEach(Cursor::wake));
+    }
 
-private synchronized List<Cursor<?>> current() { return List.copyOf(all); }
+    private synchronized List<Cursor<?>> current() {
+        return List.copyOf(all);
+    }
 
-synchronized void add(final Cursor<?> cursor) {
-if (all.isEmpty()) { following = store.follow(waking::request); }
-all.add(cursor);
-}
+    synchronized void add(final Cursor<?> cursor) {
+        if (all.isEmpty()) {
+            following = store.follow(waking::request);
+        }
+        all.add(cursor);
+    }
 
-synchronized void remove(final Cursor<?> cursor) {
-if (all.remove(cursor) && all.isEmpty()) {
-following.close();
-following = null;
-}
-}
+    synchronized void remove(final Cursor<?> cursor) {
+        if (all.remove(cursor) && all.isEmpty()) {
+            following.close();
+            following = null;
+        }
+    }
 }

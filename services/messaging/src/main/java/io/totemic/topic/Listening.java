@@ -9,27 +9,39 @@ import java.util.concurrent.Flow;
 
 /** A listener as a subscriber that wants everything, and outlives its own exceptions. */
 record Listening<T>(String topic, TopicListener<? super T> listener) implements Flow.Subscriber<TopicEvent<T>> {
-@Override
-public void onSubscribe(final Flow.Subscription subscription) { subscription.request(Long.MAX_VALUE); }
+    @Override
+    public void onSubscribe(final Flow.Subscription subscription) {
+        subscription.request(Long.MAX_VALUE);
+    }
 
-void onStarted(final Place after) { guarded(() -> listener.onStarted(after)); }
+    void onStarted(final Place after) {
+        guarded(() -> listener.onStarted(after));
+    }
 
-@Override
-public void onNext(final TopicEvent<T> next) {
-if (next instanceof TopicEvent.Published<T> event) {
-guarded(() -> listener.onEvent(event.place(), event.key(), event.value()));
-} else if (next instanceof TopicEvent.Missed<T> gap) {
-guarded(() -> listener.onMissed(gap.after(), gap.before()));
-}
-}
+    @Override
+    public void onNext(final TopicEvent<T> next) {
+        if (next instanceof TopicEvent.Published<T> event) {
+            guarded(() -> listener.onEvent(event.place(), event.key(), event.value()));
+        } else if (next instanceof TopicEvent.Missed<T> gap) {
+            guarded(() -> listener.onMissed(gap.after(), gap.before()));
+        }
+    }
 
-@Override
-public void onError(final Throwable cause) { guarded(() -> listener.onEnded(cause)); }
+    @Override
+    public void onError(final Throwable cause) {
+        guarded(() -> listener.onEnded(cause));
+    }
 
-@Override
-public void onComplete() { throw new IllegalStateException("the range of a listener has no end"); }
+    @Override
+    public void onComplete() {
+        throw new IllegalStateException("the range of a listener has no end");
+    }
 
-private void guarded(final Runnable call) {
-try { call.run(); } catch (final Throwable thrown) { Cursor.LOG.error("A listener of topic {} has failed", topic, thrown); }
-}
+    private void guarded(final Runnable call) {
+        try {
+            call.run();
+        } catch (final Throwable thrown) {
+            Cursor.LOG.error("A listener of topic {} has failed", topic, thrown);
+        }
+    }
 }

@@ -23,10 +23,10 @@ import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
 import io.totemic.spi.NodeServices;
 import io.totemic.topic.core.Page;
+import io.totemic.topic.core.Retention;
 import io.totemic.topic.core.TopicCommand;
 import io.totemic.topic.core.TopicResult;
 import io.totemic.topic.core.TopicState;
-import java.lang.annotation.Retention;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,153 +38,209 @@ import org.apache.pekko.Done;
 /** The replica of a topic on this node, as bytes, for its application and for the clients that it acts for. */
 @InternalApi
 public final class ProxyTopic implements TopicStore {
-public static final String GROUP_PREFIX = "totemic.topic/";
+    public static final String GROUP_PREFIX = "totemic.topic/";
 
-private final String group;
-private final NodeServices services;
-private final Optional<Retention> wanted;
-private final List<Runnable> followers = new CopyOnWriteArrayList<>();
-private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
-private final OpenReplica<TopicState, TopicCommand, TopicResult> replica;
+    private final String group;
+    private final NodeServices services;
+    private final Optional<Retention> wanted;
+    private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
+    private final OpenReplica<TopicState, TopicCommand, TopicResult> replica;
 
-/** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
-private volatile TopicState served;
+    /** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
+    private volatile TopicState served;
 
-private boolean wasServing;
-private boolean isConfiguring;
-private boolean hasConfigured;
+    private boolean wasServing;
+    private boolean isConfiguring;
+    private boolean hasConfigured;
 
-ProxyTopic(final TotemicNode node, final String group, final TopicSettings<?> settings, final PayloadCodec<?> values) {
-this.group = group;
-services = node.services();
-wanted = settings.retention();
-// The actor may report a state before the field is set.
-synchronized (this) {
-replica = new OpenReplica<>(node, settings.type(group, new TopicMachine(services.budget(), values)), this::onObserved);
-wanted.ifPresent(this::configure);
-}
-whenStopped().thenRun(this::tellFollowers);
-}
+    ProxyTopic(
+            final TotemicNode node, final String group, final TopicSettings<?> settings, final PayloadCodec<?> values) {
+        this.group = group;
+        services = node.services();
+        wanted = settings.retention();
+        // The actor may report a state before the field is set.
+        synchronized (this) {
+            replica = new OpenReplica<>(
+                    node, settings.type(group, new TopicMachine(services.budget(), values)), this::onObserved);
+            wanted.ifPresent(this::configure);
+        }
+        whenStopped().thenRun(this::tellFollowers);
+    }
 
-private void onObserved() {
-if (takeNews()) {
-if (served != null) { hasServed.complete(null); }
-tellFollowers();
-}
-}
+    private void onObserved() {
+        if (takeNews()) {
+            if (served != null) {
+                hasServed.complete(null);
+            }
+            tellFollowers();
+        }
+    }
 
-private synchronized boolean takeNews() {
-final Observation<TopicState> now = replica.latest().orElseThrow();
-if (!now.view().isServing()) {
-wasServing = false;
-return now.ended().isPresent();
-}
-final TopicState state = now.view().state();
-final boolean isNews = !wasServing || !state.log().end().equals(served.log().end()) || !state.agreedAt().equals(served.agreedAt());
-report(state);
-wasServing = true;
-served = state;
-configureIfDue();
-return isNews;
-}
+    private synchronized boolean takeNews() {
+        final Observation<TopicState> now = replica.latest().orElseThrow();
+        if (!now.view().isServing()) {
+            wasServing = false;
+            return now.ended().isPresent();
+        }
+        final TopicState state = now.view().state();
+        final boolean isNews = !wasServing
+                || !state.log().end().equals(served.log().end())
+                || !state.agreedAt().equals(served.agreedAt());
+        report(state);
+        wasServing = true;
+        served = state;
+        configureIfDue();
+        return isNews;
+    }
 
-private void report(final TopicState state) {
-if (served == null) {
-wanted.filter(own -> own.bytes() != Retention.DEFAULT.bytes()).ifPresent(own -> services.budget().checkLimit(group, own.bytes()));
-} else if (wanted.isPresent() && wanted.equals(served.configured()) && state.configured().isPresent() && !wanted.equals(state.configured())) {
-Cursor.LOG.warn("{}: another node has changed the retention from {} to {}. Give all nodes the same TopicSettings", group, wanted.get(), state.retention());
-}
-}
+    private void report(final TopicState state) {
+        if (served == null) {
+            wanted.filter(own -> own.bytes() != Retention.DEFAULT.bytes())
+                    .ifPresent(own -> services.budget().checkLimit(group, own.bytes()));
+        } else if (wanted.isPresent()
+                && wanted.equals(served.configured())
+                && state.configured().isPresent()
+                && !wanted.equals(state.configured())) {
+            Cursor.LOG.warn(
+                    "{}: another node has changed the retention from {} to {}. Give all nodes the same TopicSettings",
+                    group,
+                    wanted.get(),
+                    state.retention());
+        }
+    }
 
-/** Only once, so that nodes with different settings do not take turns; and again if the state was lost. */
-private void configureIfDue() {
-if (wasServing && !isConfiguring && (!hasConfigured || served.configured().isEmpty())) { wanted.ifPresent(this::configure); }
-}
+    /** Only once, so that nodes with different settings do not take turns; and again if the state was lost. */
+    private void configureIfDue() {
+        if (wasServing
+                && !isConfiguring
+                && (!hasConfigured || served.configured().isEmpty())) {
+            wanted.ifPresent(this::configure);
+        }
+    }
 
-private void configure(final Retention retention) {
-isConfiguring = true;
-replica.service().submit(Draft.of(new TopicCommand.Configure(retention)), this::onConfigured);
-}
+    private void configure(final Retention retention) {
+        isConfiguring = true;
+        replica.service().submit(Draft.of(new TopicCommand.Configure(retention)), this::onConfigured);
+    }
 
-private synchronized void onConfigured(final ReplicatedStateMachine.Answer<TopicResult> answer) {
-isConfiguring = false;
-hasConfigured = answer instanceof ReplicatedStateMachine.Done<TopicResult>;
-if (!hasConfigured && !(answer instanceof ReplicatedStateMachine.Refused<TopicResult>)) { configureIfDue(); }
-}
+    private synchronized void onConfigured(final ReplicatedStateMachine.Answer<TopicResult> answer) {
+        isConfiguring = false;
+        hasConfigured = answer instanceof ReplicatedStateMachine.Done<TopicResult>;
+        if (!hasConfigured && !(answer instanceof ReplicatedStateMachine.Refused<TopicResult>)) {
+            configureIfDue();
+        }
+    }
 
-private void tellFollowers() { followers.forEach(Runnable::run); }
+    private void tellFollowers() {
+        followers.forEach(Runnable::run);
+    }
 
-/** Why calls would wait now; empty if the replica serves. */
-public Optional<String> obstacle() { return replica.obstacle(); }
+    /** Why calls would wait now; empty if the replica serves. */
+    public Optional<String> obstacle() {
+        return replica.obstacle();
+    }
 
-@Override
-public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
-final StateBudget budget = services.budget();
-return execute(new Draft<>((long) key.length() + value.length(), false, (state, spareTicks) ->
-new TopicCommand.Publish(key, value, limit(Retention.BYTES_MAX).forWrite(budget.bytesOf(state.log().padding())))));
-}
+    @Override
+    public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
+        final StateBudget budget = services.budget();
+        return execute(new Draft<>(
+                (long) key.length() + value.length(),
+                false,
+                (state, spareTicks) -> new TopicCommand.Publish(
+                        key,
+                        value,
+                        limit(Retention.BYTES_MAX)
+                                .forWrite(budget.bytesOf(state.log().padding())))));
+    }
 
-@Override
-public CompletionStage<Place> lastPlace() { return execute(Draft.of(new TopicCommand.FindEnd())); }
+    @Override
+    public CompletionStage<Place> lastPlace() {
+        return execute(Draft.of(new TopicCommand.FindEnd()));
+    }
 
-private CompletionStage<Place> execute(final Draft<TopicState, TopicCommand> draft) {
-return replica.execute(draft).thenApply(result -> {
-if (result instanceof TopicResult.Full full) { throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes())); }
-return ((TopicResult.Accepted) result).end();
-});
-}
+    private CompletionStage<Place> execute(final Draft<TopicState, TopicCommand> draft) {
+        return replica.execute(draft).thenApply(result -> {
+            if (result instanceof TopicResult.Full full) {
+                throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes()));
+            }
+            return ((TopicResult.Accepted) result).end();
+        });
+    }
 
-private StateLimit limit(final long ownBytes) { return new StateLimit(services.budget(), group, ownBytes, "topic", "TopicSettings.withMaxBytes"); }
+    private StateLimit limit(final long ownBytes) {
+        return new StateLimit(services.budget(), group, ownBytes, "topic", "TopicSettings.withMaxBytes");
+    }
 
-@Override
-public CompletionStage<Void> destroy() { return replica.destroy(); }
+    @Override
+    public CompletionStage<Void> destroy() {
+        return replica.destroy();
+    }
 
-@Override
-public CompletableFuture<Page> read(final From from, final Bytes prefix) {
-final TopicState state = served;
-if (state == null) {
-// This runs on the actor, so it only fixes the start. Others may have published since this node joined.
-return hasServed.thenApply(first -> {
-final Place start = from instanceof From.Now ? served.agreedAt() : startOf(from, served);
-return new Page(start, Optional.empty(), List.of(), start, true);
-});
-}
-final Place after = startOf(from, state);
-if (!state.isBehind(after)) { return CompletableFuture.completedFuture(Page.of(state, after, prefix)); }
-// Only the latest state tells whether this replica lags, or the place is not of this topic.
-return replica.service().read().thenApply(answer -> {
-if (answer instanceof ReplicatedStateMachine.Done<TopicState> latest) { return Page.of(latest.result(), after, prefix); }
-throw Refusals.failure(answer, Role.CATCHING_UP);
-}).toCompletableFuture();
-}
+    @Override
+    public CompletableFuture<Page> read(final From from, final Bytes prefix) {
+        final TopicState state = served;
+        if (state == null) {
+            // This runs on the actor, so it only fixes the start. Others may have published since this node joined.
+            return hasServed.thenApply(first -> {
+                final Place start = from instanceof From.Now ? served.agreedAt() : startOf(from, served);
+                return new Page(start, Optional.empty(), List.of(), start, true);
+            });
+        }
+        final Place after = startOf(from, state);
+        if (!state.isBehind(after)) {
+            return CompletableFuture.completedFuture(Page.of(state, after, prefix));
+        }
+        // Only the latest state tells whether this replica lags, or the place is not of this topic.
+        return replica.service()
+                .read()
+                .thenApply(answer -> {
+                    if (answer instanceof ReplicatedStateMachine.Done<TopicState> latest) {
+                        return Page.of(latest.result(), after, prefix);
+                    }
+                    throw Refusals.failure(answer, Role.CATCHING_UP);
+                })
+                .toCompletableFuture();
+    }
 
-private static Place startOf(final From from, final TopicState state) {
-if (from instanceof From.After after) { return after.place(); }
-return from instanceof From.Now ? state.log().end() : state.log().floor();
-}
+    private static Place startOf(final From from, final TopicState state) {
+        if (from instanceof From.After after) {
+            return after.place();
+        }
+        return from instanceof From.Now ? state.log().end() : state.log().floor();
+    }
 
-@Override
-public Subscription follow(final Runnable onChanged) {
-followers.add(onChanged);
-return () -> followers.remove(onChanged);
-}
+    @Override
+    public Subscription follow(final Runnable onChanged) {
+        followers.add(onChanged);
+        return () -> followers.remove(onChanged);
+    }
 
-@Override
-public Executor callbacks() { return services.callbacks(); }
+    @Override
+    public Executor callbacks() {
+        return services.callbacks();
+    }
 
-@Override
-public Optional<String> ended() {
-return replica.latest().flatMap(Observation::ended).map(ServiceEnd::explanation).or(() -> isClosed() ? Optional.of("the topic is closed") : Optional.empty());
-}
+    @Override
+    public Optional<String> ended() {
+        return replica.latest()
+                .flatMap(Observation::ended)
+                .map(ServiceEnd::explanation)
+                .or(() -> isClosed() ? Optional.of("the topic is closed") : Optional.empty());
+    }
 
-@Override
-public boolean isClosed() { return replica.service().isClosed(); }
+    @Override
+    public boolean isClosed() {
+        return replica.service().isClosed();
+    }
 
-@Override
-public void close() {
-replica.service().close();
-tellFollowers();
-}
+    @Override
+    public void close() {
+        replica.service().close();
+        tellFollowers();
+    }
 
-CompletionStage<Done> whenStopped() { return replica.service().whenStopped(); }
+    CompletionStage<Done> whenStopped() {
+        return replica.service().whenStopped();
+    }
 }

@@ -25,31 +25,31 @@ import java.util.concurrent.CompletionStage;
  */
 @DoNotImplement
 public interface Topic<T> extends AutoCloseable {
-/**
- * Appends an event, and completes with its place. The events of one thread keep their order. A value of more than
- * 1 MiB is refused.
- *
- * @param key what subscribers filter by; many events may have the same
- * @throws IllegalArgumentException if the key has more than 1024 bytes of UTF-8
- */
-CompletionStage<Place> publish(String key, T value);
+    /**
+     * Appends an event, and completes with its place. The events of one thread keep their order. A value of more than
+     * 1 MiB is refused.
+     *
+     * @param key what subscribers filter by; many events may have the same
+     * @throws IllegalArgumentException if the key has more than 1024 bytes of UTF-8
+     */
+    CompletionStage<Place> publish(String key, T value);
 
-/** Calls the listener with the events whose keys begin with the prefix. A slow listener slows no publisher. */
-Subscription subscribe(From from, String prefix, TopicListener<? super T> listener);
+    /** Calls the listener with the events whose keys begin with the prefix. A slow listener slows no publisher. */
+    Subscription subscribe(From from, String prefix, TopicListener<? super T> listener);
 
-/** The same events and gaps as a reactive stream. Each of its subscribers begins at {@code from}. */
-TopicPublisher<T> publisher(From from, String prefix);
+    /** The same events and gaps as a reactive stream. Each of its subscribers begins at {@code from}. */
+    TopicPublisher<T> publisher(From from, String prefix);
 
-/** Where the topic ends: no event that was confirmed before this call has a later place. It costs a write. */
-CompletionStage<Place> lastPlace();
+    /** Where the topic ends: no event that was confirmed before this call has a later place. It costs a write. */
+    CompletionStage<Place> lastPlace();
 
-/** Erases the topic on all nodes, and ends its subscriptions. All nodes must be up and have it open. */
-CompletionStage<Void> destroy();
+    /** Erases the topic on all nodes, and ends its subscriptions. All nodes must be up and have it open. */
+    CompletionStage<Void> destroy();
 
-/** Whether this was closed or destroyed. */
-boolean isClosed();
+    /** Whether this was closed or destroyed. */
+    boolean isClosed();
 
-/** Closes the topic in this process, and ends its subscriptions here. Its events remain in the cluster. */
-@Override
-void close();
+    /** Closes the topic in this process, and ends its subscriptions here. Its events remain in the cluster. */
+    @Override
+    void close();
 }

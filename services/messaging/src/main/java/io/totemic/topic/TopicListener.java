@@ -12,17 +12,21 @@ import io.totemic.replicated.Place;
  */
 @FunctionalInterface
 public interface TopicListener<T> {
-/** The next event. To continue after a restart, store its place for {@link From#after}. */
-void onEvent(Place place, String key, T value);
+    /** The next event. To continue after a restart, store its place for {@link From#after}. */
+    void onEvent(Place place, String key, T value);
 
-/** This listener does not get the events of a {@link TopicEvent.Missed gap}. By default that is logged. */
-default void onMissed(final Place after, final Place before) {
-Cursor.LOG.warn("{} may have missed events of its topic between {} and {}", getClass().getName(), after, before);
-}
+    /** This listener does not get the events of a {@link TopicEvent.Missed gap}. By default that is logged. */
+    default void onMissed(final Place after, final Place before) {
+        Cursor.LOG.warn(
+                "{} may have missed events of its topic between {} and {}",
+                getClass().getName(),
+                after,
+                before);
+    }
 
-/** The first call: each event after this place will be delivered, or lie in a gap. */
-default void onStarted(final Place after) {}
+    /** The first call: each event after this place will be delivered, or lie in a gap. */
+    default void onStarted(final Place after) {}
 
-/** The last call, if the topic is closed or destroyed, or its node ends, while the subscription is open. */
-default void onEnded(final Throwable cause) {}
+    /** The last call, if the topic is closed or destroyed, or its node ends, while the subscription is open. */
+    default void onEnded(final Throwable cause) {}
 }

@@ -15,6 +15,6 @@ import java.util.concurrent.Flow;
  */
 @DoNotImplement
 public interface TopicPublisher<T> extends Flow.Publisher<TopicEvent<T>> {
-/** The stream up to and including this place, after which it completes; see {@link Topic#lastPlace}. */
-Flow.Publisher<TopicEvent<T>> until(Place last);
+    /** The stream up to and including this place, after which it completes; see {@link Topic#lastPlace}. */
+    Flow.Publisher<TopicEvent<T>> until(Place last);
 }

@@ -46,6 +46,10 @@ final class ClientCallsTarget implements FuzzTarget {
                   {"key":{"int":1},"value":{"base64":"AaA="},"ttlSeconds":3,"ephemeral":true}]},
                  {"call":"scan","map":"m","prefix":{"base64":"Ag==","exact":true},"after":7},
                  {"call":"acquire","session":"s","id":1,"key":"k","timeoutMs":0}]
+                """.getBytes(StandardCharsets.UTF_8), """
+                [{"call":"publish","topic":"t","create":true,"key":"k","value":7},
+                 {"call":"read-events","topic":"t","prefix":"k","after":"00000000000000010000000000000002"},
+                 {"call":"watch-topic","session":"s","id":1,"topic":"t"}]
                 """.getBytes(StandardCharsets.UTF_8));
     }
 

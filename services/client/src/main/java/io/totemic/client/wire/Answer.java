@@ -30,8 +30,8 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.Entries.class, name = "entries"),
     @JsonSubTypes.Type(value = Answer.Written.class, name = "written"),
     @JsonSubTypes.Type(value = Answer.Unmet.class, name = "unmet"),
-@JsonSubTypes.Type(value = Answer.AtPlace.class, name = "place"),
-@JsonSubTypes.Type(value = Answer.Events.class, name = "events")
+    @JsonSubTypes.Type(value = Answer.AtPlace.class, name = "place"),
+    @JsonSubTypes.Type(value = Answer.Events.class, name = "events")
 })
 public sealed interface Answer {
     /** The length of the keys and values that this answer carries. */
@@ -100,28 +100,34 @@ public sealed interface Answer {
 
     record AtPlace(Place place) implements Answer {}
 
-/** A {@link Page} of a topic. {@code missedBefore} is null unless it begins with a gap. */
-record Events(Place after, Place missedBefore, List<Event> events, Place next, boolean more) implements Answer {
-public static Events of(final Page page) {
-final List<Event> events = page.events().stream().map(event -> new Event(event.place(), StoredEvent.textOf(event.key()), event.value())).toList();
-return new Events(page.after(), page.missedBefore().orElse(null), events, page.next(), page.hasMore());
-}
+    /** A {@link Page} of a topic. {@code missedBefore} is null unless it begins with a gap. */
+    record Events(Place after, Place missedBefore, List<Event> events, Place next, boolean more) implements Answer {
+        public static Events of(final Page page) {
+            final List<Event> events = page.events().stream()
+                    .map(event -> new Event(event.place(), StoredEvent.textOf(event.key()), event.value()))
+                    .toList();
+            return new Events(page.after(), page.missedBefore().orElse(null), events, page.next(), page.hasMore());
+        }
 
-public Page toPage() {
-final List<StoredEvent> stored = events.stream().map(event -> new StoredEvent(event.place, StoredEvent.keyOf(event.key), event.value, 0)).toList();
-return new Page(after, Optional.ofNullable(missedBefore), stored, next, more);
-}
+        public Page toPage() {
+            final List<StoredEvent> stored = events.stream()
+                    .map(event -> new StoredEvent(event.place, StoredEvent.keyOf(event.key), event.value, 0))
+                    .toList();
+            return new Page(after, Optional.ofNullable(missedBefore), stored, next, more);
+        }
 
-@Override
-public long contentBytes() {
-// A key is text even in a raw answer, where a character may take several bytes.
-return events.stream().mapToLong(event -> Item.FRAME_BYTES + 3L * event.key.length() + event.value.length()).sum();
-}
-}
+        @Override
+        public long contentBytes() {
+            // A key is text even in a raw answer, where a character may take several bytes.
+            return events.stream()
+                    .mapToLong(event -> Item.FRAME_BYTES + 3L * event.key.length() + event.value.length())
+                    .sum();
+        }
+    }
 
-record Event(Place place, String key, Bytes value) {}
+    record Event(Place place, String key, Bytes value) {}
 
-/** An entry. It has a key only in the answer to a scan. */
+    /** An entry. It has a key only in the answer to a scan. */
     record Item(EncodedKey key, Bytes value, Place version) {
         /** About the length of the JSON around a key and a value. */
         private static final int FRAME_BYTES = 100;

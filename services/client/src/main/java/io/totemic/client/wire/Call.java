@@ -32,11 +32,11 @@ import java.util.Objects;
     @JsonSubTypes.Type(value = Call.Destroy.class, name = "destroy"),
     @JsonSubTypes.Type(value = Call.Watch.class, name = "watch"),
     @JsonSubTypes.Type(value = Call.Unwatch.class, name = "unwatch"),
-@JsonSubTypes.Type(value = Call.Publish.class, name = "publish"),
-@JsonSubTypes.Type(value = Call.ReadEvents.class, name = "read-events"),
-@JsonSubTypes.Type(value = Call.LastPlace.class, name = "last-place"),
-@JsonSubTypes.Type(value = Call.WatchTopic.class, name = "watch-topic"),
-@JsonSubTypes.Type(value = Call.DestroyTopic.class, name = "destroy-topic")
+    @JsonSubTypes.Type(value = Call.Publish.class, name = "publish"),
+    @JsonSubTypes.Type(value = Call.ReadEvents.class, name = "read-events"),
+    @JsonSubTypes.Type(value = Call.LastPlace.class, name = "last-place"),
+    @JsonSubTypes.Type(value = Call.WatchTopic.class, name = "watch-topic"),
+    @JsonSubTypes.Type(value = Call.DestroyTopic.class, name = "destroy-topic")
 })
 public sealed interface Call {
     /** A call that needs a session. */
@@ -45,37 +45,45 @@ public sealed interface Call {
     }
 
     /** A call to a replicated state. */
-sealed interface ToState extends Call {
-StateName state();
+    sealed interface ToState extends Call {
+        StateName state();
 
-/** Whether a keeper creates the state if it does not exist. */
-boolean create();
+        /** Whether a keeper creates the state if it does not exist. */
+        boolean create();
 
-Long timeoutMs();
+        Long timeoutMs();
 
-/** Whether the outcome is unknown if the state does not answer. */
-boolean mayChange();
-}
+        /** Whether the outcome is unknown if the state does not answer. */
+        boolean mayChange();
+    }
 
-sealed interface ToMap extends ToState {
-String map();
+    sealed interface ToMap extends ToState {
+        String map();
 
-@Override
-default StateName state() { return StateName.Kind.MAP.named(map()); }
+        @Override
+        default StateName state() {
+            return StateName.Kind.MAP.named(map());
+        }
 
-@Override
-default boolean mayChange() { return this instanceof Write || this instanceof Destroy; }
-}
+        @Override
+        default boolean mayChange() {
+            return this instanceof Write || this instanceof Destroy;
+        }
+    }
 
-sealed interface ToTopic extends ToState {
-String topic();
+    sealed interface ToTopic extends ToState {
+        String topic();
 
-@Override
-default StateName state() { return StateName.Kind.TOPIC.named(topic()); }
+        @Override
+        default StateName state() {
+            return StateName.Kind.TOPIC.named(topic());
+        }
 
-@Override
-default boolean mayChange() { return this instanceof Publish || this instanceof DestroyTopic; }
-}
+        @Override
+        default boolean mayChange() {
+            return this instanceof Publish || this instanceof DestroyTopic;
+        }
+    }
 
     record OpenSession() implements Call {}
 
@@ -164,40 +172,51 @@ default boolean mayChange() { return this instanceof Publish || this instanceof 
 
     record Unwatch(String session, long id) implements InSession {}
 
-record Publish(String topic, boolean create, Long timeoutMs, String key, Bytes value) implements ToTopic {
-public Publish {
-StateName.Kind.TOPIC.check(topic);
-key = Limits.checkedEventKey(key);
-Limits.require(value != null, "value is missing");
-}
-}
+    record Publish(String topic, boolean create, Long timeoutMs, String key, Bytes value) implements ToTopic {
+        public Publish {
+            StateName.Kind.TOPIC.check(topic);
+            key = Limits.checkedEventKey(key);
+            Limits.require(value != null, "value is missing");
+        }
+    }
 
-/** Begins with the oldest event, unless it has {@code after} or {@code fromNow}. */
-record ReadEvents(String topic, boolean create, Long timeoutMs, Place after, boolean fromNow, String prefix) implements ToTopic {
-public ReadEvents {
-StateName.Kind.TOPIC.check(topic);
-prefix = Limits.checkedEventKey(prefix);
-Limits.require(after == null || !fromNow, "give either after or fromNow");
-}
+    /** Begins with the oldest event, unless it has {@code after} or {@code fromNow}. */
+    record ReadEvents(String topic, boolean create, Long timeoutMs, Place after, boolean fromNow, String prefix)
+            implements ToTopic {
+        public ReadEvents {
+            StateName.Kind.TOPIC.check(topic);
+            prefix = Limits.checkedEventKey(prefix);
+            Limits.require(after == null || !fromNow, "give either after or fromNow");
+        }
 
-public From start() {
-if (after != null) { return From.after(after); }
-return fromNow ? From.now() : From.oldest();
-}
-}
+        public From start() {
+            if (after != null) {
+                return From.after(after);
+            }
+            return fromNow ? From.now() : From.oldest();
+        }
+    }
 
-record LastPlace(String topic, boolean create, Long timeoutMs) implements ToTopic {
-public LastPlace { StateName.Kind.TOPIC.check(topic); }
-}
+    record LastPlace(String topic, boolean create, Long timeoutMs) implements ToTopic {
+        public LastPlace {
+            StateName.Kind.TOPIC.check(topic);
+        }
+    }
 
-record WatchTopic(String session, long id, String topic) implements InSession {
-public WatchTopic { StateName.Kind.TOPIC.check(topic); }
-}
+    record WatchTopic(String session, long id, String topic) implements InSession {
+        public WatchTopic {
+            StateName.Kind.TOPIC.check(topic);
+        }
+    }
 
-record DestroyTopic(String topic, Long timeoutMs) implements ToTopic {
-public DestroyTopic { StateName.Kind.TOPIC.check(topic); }
+    record DestroyTopic(String topic, Long timeoutMs) implements ToTopic {
+        public DestroyTopic {
+            StateName.Kind.TOPIC.check(topic);
+        }
 
-@Override
-public boolean create() { return false; }
-}
+        @Override
+        public boolean create() {
+            return false;
+        }
+    }
 }

@@ -49,9 +49,11 @@ public final class Limits {
     }
 
     /** A key or prefix that was left out is empty. */
-static String checkedEventKey(final String key) { return key == null ? "" : StoredEvent.textOf(StoredEvent.keyOf(key)); }
+    static String checkedEventKey(final String key) {
+        return key == null ? "" : StoredEvent.textOf(StoredEvent.keyOf(key));
+    }
 
-static void require(final boolean holds, final String rule) {
+    static void require(final boolean holds, final String rule) {
         if (!holds) {
             throw new IllegalArgumentException(rule);
         }

@@ -17,33 +17,44 @@ import java.util.Optional;
  * @param hasMore whether the log goes on after {@code next}
  */
 public record Page(Place after, Optional<Place> missedBefore, List<StoredEvent> events, Place next, boolean hasMore) {
-private static final int EVENTS_MAX = 1_024;
-private static final int BYTES_MAX = 256 * 1024;
+    private static final int EVENTS_MAX = 1_024;
+    private static final int BYTES_MAX = 256 * 1024;
 
-/** Bounds the time of a read whose prefix matches little. */
-private static final int SCANNED_MAX = 4_096;
+    /** Bounds the time of a read whose prefix matches little. */
+    private static final int SCANNED_MAX = 4_096;
 
-/** The state must be the latest of all if it {@link TopicState#isBehind} that place. */
-public static Page of(final TopicState state, final Place after, final Bytes prefix) {
-final EventLog log = state.log();
-final Place start = state.isBehind(after) ? log.floor() : log.skipGap(after);
-final boolean isWhole = start.equals(after) || (after.equals(Place.NONE) && log.removed() == 0 && start.equals(log.floor()));
-final List<StoredEvent> found = new ArrayList<>();
-Place reached = start;
-long bytes = 0;
-for (int scanned = 0; scanned < SCANNED_MAX && found.size() < EVENTS_MAX && bytes < BYTES_MAX; scanned++) {
-final Optional<StoredEvent> event = log.following(reached);
-if (event.isEmpty()) { break; }
-reached = event.get().place();
-if (event.get().hasPrefix(prefix)) {
-found.add(event.get());
-bytes += event.get().bytes();
-}
-}
-return new Page(after, isWhole ? Optional.empty() : Optional.of(justAfter(start)), found, reached, reached.compareTo(log.end()) < 0);
-}
+    /** The state must be the latest of all if it {@link TopicState#isBehind} that place. */
+    public static Page of(final TopicState state, final Place after, final Bytes prefix) {
+        final EventLog log = state.log();
+        final Place start = state.isBehind(after) ? log.floor() : log.skipGap(after);
 
-public static Place justAfter(final Place place) { return new Place(place.life(), place.index() + 1); }
+        final List<StoredEvent> found = new ArrayList<>();
+        Place reached = start;
+        long bytes = 0;
+        for (int scanned = 0; scanned < SCANNED_MAX && found.size() < EVENTS_MAX && bytes < BYTES_MAX; scanned++) {
+            final Optional<StoredEvent> event = log.following(reached);
+            if (event.isEmpty()) {
+                break;
+            }
+            reached = event.get().place();
+            if (event.get().hasPrefix(prefix)) {
+                found.add(event.get());
+                bytes += event.get().bytes();
+            }
+        }
+        return new Page(
+                after,
+                start.equals(after) ? Optional.empty() : Optional.of(justAfter(start)),
+                found,
+                reached,
+                reached.compareTo(log.end()) < 0);
+    }
 
-public static Place justBefore(final Place place) { return new Place(place.life(), place.index() - 1); }
+    public static Place justAfter(final Place place) {
+        return new Place(place.life(), place.index() + 1);
+    }
+
+    public static Place justBefore(final Place place) {
+        return new Place(place.life(), place.index() - 1);
+    }
 }

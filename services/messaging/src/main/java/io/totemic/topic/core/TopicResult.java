@@ -8,12 +8,12 @@ import io.totemic.replicated.Place;
 
 /** What became of a {@link TopicCommand}. */
 public sealed interface TopicResult {
-/** The log now ends at this place, which after a publication is that of its event. */
-record Accepted(Place end) implements TopicResult {}
+    /** The log now ends at this place, which after a publication is that of its event. */
+    record Accepted(Place end) implements TopicResult {}
 
-/** The topic would have had this size, which exceeds the budget or its own limit. */
-record Full(long bytes, long limitBytes) implements TopicResult {}
+    /** The topic would have had this size, which exceeds the budget or its own limit. */
+    record Full(long bytes, long limitBytes) implements TopicResult {}
 
-/** Another node was first with this tick. */
-record Ignored() implements TopicResult {}
+    /** Another node was first with this tick. */
+    record Ignored() implements TopicResult {}
 }
