@@ -256,6 +256,16 @@
       <!-- test: EPL-2.0, Apache-2.0, EPL-2.0, Apache-2.0, Apache-2.0, Apache-2.0 -->
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
+      <!-- JUnit runs the TCK, which then needs only the assertions of TestNG. -->
+      <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams-tck-flow</artifactId><version>1.0.4</version>
+        <exclusions>
+          <exclusion><groupId>com.beust</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.google.inject</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>junit</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.ant</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.yaml</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>

@@ -19,6 +19,8 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
+import io.totemic.topic.ReplicatedTopic;
+import io.totemic.topic.TopicSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +42,15 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
 
     private record OpenQueue(Class<?> type, WorkQueue<?> queue) {}
 
+    private record OpenTopic(Class<?> type, ReplicatedTopic<?> topic) {}
+
     private final Totemic totemic;
 
     private final ExitHook exitHook;
     private final Locks locks;
     private final Map<String, OpenMap> maps = new HashMap<>();
     private final Map<String, OpenQueue> queues = new HashMap<>();
+    private final Map<String, OpenTopic> topics = new HashMap<>();
     private final Map<String, LeaderElection> elections = new HashMap<>();
 
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
@@ -129,6 +134,28 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
             throw new IllegalArgumentException("queue " + name + " is open with " + open.type + ", not " + type);
         }
         return (WorkQueue<T>) open.queue;
+    }
+
+    /**
+     * The durable topic of this name. Call this on each node when it starts. For other settings use
+     * {@link ReplicatedTopic#open} with {@link #totemic()}.
+     *
+     * @throws IllegalArgumentException if it is open with another type
+     */
+    @SuppressWarnings("unchecked") // the types are compared
+    @Override
+    public synchronized <T> ReplicatedTopic<T> topic(final String name, final Class<T> values) {
+        topics.values().removeIf(open -> open.topic.isClosed());
+        final OpenTopic open = topics.computeIfAbsent(
+                name,
+                same -> new OpenTopic(
+                        values,
+                        ReplicatedTopic.open(
+                                totemic, name, TopicSettings.of(values).durable())));
+        if (!open.type.equals(values)) {
+            throw new IllegalArgumentException("topic " + name + " is open with " + open.type + ", not " + values);
+        }
+        return (ReplicatedTopic<T>) open.topic;
     }
 
     /** The election of this name, in which this node is a candidate from the first call on. */

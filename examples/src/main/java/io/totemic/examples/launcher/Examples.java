@@ -4,6 +4,7 @@
  */
 package io.totemic.examples.launcher;
 
+import io.totemic.examples.alerts.AlertsNode;
 import io.totemic.examples.chat.ChatNode;
 import io.totemic.examples.counter.CounterNode;
 import io.totemic.examples.daily.DailyJobNode;
@@ -28,17 +29,18 @@ public final class Examples {
         void run(String[] arguments) throws Exception;
     }
 
-    private static final Map<String, Example> ALL = new TreeMap<>(Map.of(
-            "chat", ChatNode::main,
-            "counter", CounterNode::main,
-            "daily", DailyJobNode::main,
-            "idempotency", PaymentsNode::main,
-            "leader", LeaderNode::main,
-            "orders", OrderBookNode::main,
-            "ratelimit", RateLimitNode::main,
-            "settings", SettingsNode::main,
-            "singleton", SingletonNode::main,
-            "supervised", ThermometerNode::main));
+    private static final Map<String, Example> ALL = new TreeMap<>(Map.ofEntries(
+            Map.entry("alerts", AlertsNode::main),
+            Map.entry("chat", ChatNode::main),
+            Map.entry("counter", CounterNode::main),
+            Map.entry("daily", DailyJobNode::main),
+            Map.entry("idempotency", PaymentsNode::main),
+            Map.entry("leader", LeaderNode::main),
+            Map.entry("orders", OrderBookNode::main),
+            Map.entry("ratelimit", RateLimitNode::main),
+            Map.entry("settings", SettingsNode::main),
+            Map.entry("singleton", SingletonNode::main),
+            Map.entry("supervised", ThermometerNode::main)));
 
     private Examples() {}
 

@@ -191,6 +191,8 @@ final class ContractTest {
                             PublicService.QUORUM,
                             PublicService.MAP_WRITE,
                             PublicService.MAP_UPDATE,
+                            PublicService.TOPIC_PUBLISH,
+                            PublicService.TOPIC_LISTENER,
                             PublicService.LOCKS,
                             PublicService.MEMBERS));
         }

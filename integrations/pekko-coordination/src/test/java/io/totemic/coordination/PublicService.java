@@ -29,6 +29,11 @@ import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateMachine;
 import io.totemic.singleton.ClusterSingleton;
 import io.totemic.stream.GroupStreams;
+import io.totemic.topic.From;
+import io.totemic.topic.ReplicatedTopic;
+import io.totemic.topic.Topic;
+import io.totemic.topic.TopicListener;
+import io.totemic.topic.TopicSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -107,6 +112,39 @@ enum PublicService {
                 code.run();
                 return 1L;
             });
+        }
+    },
+    TOPIC_PUBLISH {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Topic<Long> topic = ReplicatedTopic.open(node, "published", TopicSettings.of(Long.class));
+            closing.add(topic::close);
+            return code -> topic.publish("a", 1L).thenRun(code);
+        }
+    },
+    TOPIC_LISTENER {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Topic<Long> topic = ReplicatedTopic.open(
+                    node, "heard", TopicSettings.of(Long.class).withMaxEvents(1));
+            closing.add(topic::close);
+            topic.publish("a", 1L);
+            return code -> {
+                final CompletableFuture<Long> heard = new CompletableFuture<>();
+                final CompletionStage<Void> done = heard.thenRun(code);
+                topic.subscribe(From.oldest(), "", new TopicListener<Long>() {
+                    @Override
+                    public void onEvent(final Place place, final String key, final Long value) {
+                        heard.complete(value);
+                    }
+
+                    @Override
+                    public void onEnded(final Throwable cause) {
+                        heard.completeExceptionally(cause);
+                    }
+                });
+                return done;
+            };
         }
     },
     LOCKS {

@@ -10,6 +10,7 @@ import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.map.SharedMap;
+import io.totemic.topic.Topic;
 
 /**
  * The locks, elections and maps of a cluster. A service class that takes this interface runs on an {@code EmbeddedNode}
@@ -29,6 +30,14 @@ public interface Coordinator extends AutoCloseable {
      * @throws IllegalArgumentException if it is open with other types
      */
     <K, V> SharedMap<K, V> map(String name, Class<K> keys, Class<V> values);
+
+    /**
+     * The durable topic of this name, which retains 16 MiB unless a node has opened it with other bounds. Later calls
+     * return the same object, until it is closed.
+     *
+     * @throws IllegalArgumentException if it is open with another type
+     */
+    <T> Topic<T> topic(String name, Class<T> values);
 
     /** The election of this name, in which this process is a candidate from the first call on. */
     Election election(String name);

@@ -14,6 +14,10 @@ import io.totemic.queue.QueueSettings;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.spi.Keeping;
+import io.totemic.topic.ProxyTopic;
+import io.totemic.topic.ReplicatedTopic;
+import io.totemic.topic.Topic;
+import io.totemic.topic.TopicSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -34,6 +38,7 @@ record KeptType<T>(
     private static final List<KeptType<?>> ALL = List.of(
             new KeptType<>("totemic.map/", KeptType::openMap, ReplicatedMap::isClosed, ReplicatedMap::close),
             new KeptType<>(ProxyQueue.GROUP_PREFIX, KeptType::openQueue, WorkQueue::isClosed, WorkQueue::close),
+            new KeptType<>(ProxyTopic.GROUP_PREFIX, KeptType::openTopic, Topic::isClosed, Topic::close),
             new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
 
     /** A state that the keeper has opened. */
@@ -51,6 +56,12 @@ record KeptType<T>(
     Kept open(final TotemicNode node, final String group, final Keeping.Note note) {
         final T state = opener.apply(node, group.substring(prefix.length()));
         return new Kept(() -> isClosed.test(state), () -> closer.accept(state), note);
+    }
+
+    /** Settings without a bound leave the retention to the applications. */
+    private static Topic<byte[]> openTopic(final TotemicNode node, final String name) {
+        return ReplicatedTopic.open(
+                node, name, TopicSettings.of(PayloadCodec.BYTES).durable());
     }
 
     private static ReplicatedMap<byte[], byte[]> openMap(final TotemicNode node, final String name) {

@@ -60,6 +60,7 @@ final class PublicApi {
             "io.totemic.spring",
             "io.totemic.stream",
             "io.totemic.supervision",
+            "io.totemic.topic",
             "io.totemic.trace");
 
     /** Classes have promised the methods of these interfaces themselves, some with narrower types. */

@@ -17,6 +17,7 @@ import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.quorum.core.TallyTarget;
 import io.totemic.replicated.BackupTarget;
 import io.totemic.replicated.core.ReplicaTarget;
+import io.totemic.topic.TopicTargets;
 import io.totemic.totem.core.BarrierTarget;
 import io.totemic.totem.core.PacketTarget;
 import io.totemic.totem.keys.core.KeyMessageTarget;
@@ -65,6 +66,9 @@ public final class FuzzTargets {
         targets.put("map-state", MapTargets::states);
         targets.put("map-numbered", MapTargets::numberedCommands);
         targets.put("map-sessions", MapTargets::sessions);
+        targets.put("topic-command", TopicTargets::commands);
+        targets.put("topic-result", TopicTargets::results);
+        targets.put("topic-state", TopicTargets::states);
         targets.put("table-change", TableTargets::changes);
         targets.put("table-state", TableTargets::states);
         targets.put("corosync-conf", CorosyncConfTarget::new);

@@ -91,6 +91,9 @@ public enum HistoryKind {
     /** A work queue with timers, wrong wall clocks, and handlers that fail or hang. */
     QUEUE(QueueHistory::new),
 
+    /** A topic on nodes, a keeper and clients: each subscriber must see the one log, with declared gaps. */
+    TOPIC(TopicHistory::new),
+
     /** Clients of keepers that pause, drift, are cut off and lose their nodes, with locks, an election and a map. */
     CLIENTS(ClientHistory::new);
 

@@ -79,6 +79,7 @@ public record Variation(
                     LOCK_TABLE_PAUSED,
                     DURABLE,
                     CLIENTS,
+                    TOPIC,
                     QUEUE,
                     LEASED_READS -> EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));

@@ -1,0 +1,28 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("full")
+@Tag("virtual")
+final class TopicHistoryTest {
+    @Test
+    void shouldShowEachSubscriberTheOneLogUnderFaults() {
+        final Map<String, Long> counts = new TreeMap<>();
+        Histories.drawn(HistoryKind.TOPIC, OptionalInt.of(3)).run(1, 6, outcome -> {
+            assertThat(outcome.violations()).as("seed %d", outcome.seed()).isEmpty();
+            counts.putAll(outcome.counts());
+            return true;
+        });
+        assertThat(counts).containsKeys("deliveries", "gaps", "removals checked", "blackouts", "faults: of clients");
+    }
+}
