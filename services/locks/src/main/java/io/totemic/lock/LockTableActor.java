@@ -59,6 +59,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -108,6 +109,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final RingWatch<?> watch;
     private final TableRoom room;
     private final ReplicaRegistry.Delay readiness;
+    private Optional<Consumer<WatchedTable.Snapshot>> watcher = Optional.empty();
+    private WatchedTable.Snapshot shown = WatchedTable.Snapshot.UNKNOWN;
     private Caller.Tenure tenure;
 
     private boolean isMemberWatched;
@@ -246,6 +249,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             handles.add(attach.calls());
             attach.calls().shareMemory(node.services().budget().calls());
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
+        } else if (message instanceof TableSignal.Watch watching) {
+            watcher = Optional.of(watching.watcher());
+            show();
         } else if (message instanceof Leaving) {
             vacate(ServiceEnd.NODE_ENDED);
         } else if (message instanceof Receipt receipt) {
@@ -271,6 +277,20 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         onNews();
         endOfReplica.ifPresent(this::end);
         applyEffects();
+        show();
+    }
+
+    private void show() {
+        if (watcher.isPresent()) {
+            shown = switch (watch.standing()) {
+                case IN_FORCE ->
+                    new WatchedTable.Snapshot(
+                            replica.view().state(), replica.view().place(), true);
+                case AGREEING -> new WatchedTable.Snapshot(shown.state(), shown.place(), false);
+                case SUSPENDED -> WatchedTable.Snapshot.UNKNOWN;
+            };
+            watcher.get().accept(shown);
+        }
     }
 
     private void onCall(final Call call) {

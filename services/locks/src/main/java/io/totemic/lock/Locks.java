@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -268,6 +269,19 @@ public final class Locks implements AutoCloseable {
         LockTable.check(key, patience);
         return calls.callBlockingWithoutLimit(
                 Locks::unanswered, call -> send(call, key, mode, patience, TableSignal.Origin.CLIENT));
+    }
+
+    /** Requests a lock for a {@link WatchedTable}, which sees the request before the table does. */
+    CompletionStage<Attempt> acquireWatched(final String key, final Mode mode, final Consumer<Caller> onMade) {
+        return calls.callBlockingWithoutLimit(Locks::unanswered, call -> {
+            final Caller caller = new Caller(table, key, calls, call, hasTableEnded);
+            onMade.accept(caller);
+            table.tell(new TableSignal.Call(caller, mode, null, TableSignal.Origin.APPLICATION));
+        });
+    }
+
+    void watch(final Consumer<WatchedTable.Snapshot> watcher) {
+        table.tell(new TableSignal.Watch(watcher));
     }
 
     private ThreadLocks.Outcome outcomeOf(final Attempt attempt) {

@@ -34,6 +34,8 @@ sealed interface TableSignal extends LockTable.Command {
 
     record Attach(PendingCalls calls) implements TableSignal {}
 
+    record Watch(Consumer<WatchedTable.Snapshot> watcher) implements TableSignal {}
+
     record Leaving() implements TableSignal {}
 
     record Close(PendingCalls calls) implements TableSignal {}

@@ -11,6 +11,7 @@ import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Stream;
@@ -135,6 +136,19 @@ public final class TableState {
                 .skip(line.holders())
                 .map(wish -> wish.owner().replica().node())
                 .toList();
+    }
+
+    /** The nodes of the holders of this lock, followed by those of the owners that wait. */
+    public List<NodeId> line(final String key) {
+        return queue(key).line().stream()
+                .map(wish -> wish.owner().replica().node())
+                .toList();
+    }
+
+    /** The keys whose queues have changed after {@code seen}; empty if any may have. */
+    public Optional<List<String>> keysChangedSince(final Place seen) {
+        return Optional.ofNullable(changedSince(seen))
+                .map(all -> all.stream().map(LastChanges.Touched::key).toList());
     }
 
     /** The token of those that hold this lock. */

@@ -1,0 +1,45 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.roles;
+
+import io.totemic.TotemicNode;
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.lock.Locks;
+import io.totemic.lock.WatchedTable;
+import io.totemic.log.NodeLoggers;
+import java.util.SortedSet;
+import org.slf4j.Logger;
+
+/** What {@link Roles} shares with its actor. Safe from any thread. */
+final class OpenRoles {
+
+    static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the roles are closed");
+    static final Logger LOG = NodeLoggers.get("totemic.LOCK");
+
+    final TotemicNode node;
+    final String group;
+    final SortedSet<String> workloads;
+    final Redundancy redundancy;
+    final ListenerCalls listener;
+    final Locks locks;
+    final PendingCalls calls = new PendingCalls();
+
+    volatile WatchedTable.Snapshot table = WatchedTable.Snapshot.UNKNOWN;
+
+    OpenRoles(
+            final TotemicNode node,
+            final String group,
+            final SortedSet<String> workloads,
+            final Redundancy redundancy,
+            final ListenerCalls listener) {
+        this.node = node;
+        this.group = group;
+        this.workloads = workloads;
+        this.redundancy = redundancy;
+        this.listener = listener;
+        locks = Locks.open(node, group);
+    }
+}

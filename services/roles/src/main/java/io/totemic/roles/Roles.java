@@ -1,0 +1,276 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.roles;
+
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.OpenStates;
+import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.inspection.Content;
+import io.totemic.lock.WatchedTable;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
+import io.totemic.roles.core.Queues;
+import io.totemic.roles.core.Seat;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * Spreads named workloads over the nodes, each with active nodes and standbys. Open it under the same name on each
+ * node that may take some:
+ *
+ * <pre>
+ * Roles shards = Roles.open(totemic, "import", List.of("eu", "us", "asia"), Redundancy.of(1, 1), listener);
+ * shards.token("eu").ifPresent(token -&gt; database.importEurope(token));
+ * </pre>
+ *
+ * <ul>
+ *   <li>An active node holds a lock, with the exclusion and the tokens of {@link io.totemic.lock.LockTable}.
+ *   <li>A planned move begins when the successor has returned from {@code onStandby}. The successor becomes active
+ *       when the holder has returned from {@code onReleased}.
+ *   <li>On a settled ring each workload is active if there is room. The loads of nodes that are no spares differ by
+ *       at most one, as far as their lists and limits allow.
+ *   <li>A failure moves only the roles of the failed node. Rebalancing waits, and moves one role at a time.
+ *   <li>A listener that throws gives the role up, and its node backs off.
+ * </ul>
+ *
+ * <p>Safe from any thread.
+ */
+public final class Roles implements AutoCloseable {
+
+    /** Prefix of the group in which the nodes plan, and of the name of their lock table. */
+    private static final String PREFIX = "totemic.roles/";
+
+    private static final int WORKLOADS_MAX = 10_000;
+    private static final int NAME_LENGTH_MAX = 200;
+
+    /**
+     * Hears what this node is to do. For one workload the calls come one at a time: {@code onStandby}, perhaps
+     * {@code onActive}, then {@code onReleased}, and so on. Calls for different workloads may run at the same time.
+     * They may block and call Totemic, but must return within the {@linkplain Redundancy#withListenerTimeout timeout}.
+     */
+    public interface Listener {
+
+        /** Get ready for this workload, while another node may be active. Also called if there are no standbys. */
+        default void onStandby(final String work) {}
+
+        /**
+         * Start the work, and return.
+         *
+         * @param token greater than those of all earlier holders of this lock; may be the same again if nobody has
+         *     held it in between. Several actives of one workload each have a lock of their own.
+         */
+        default void onActive(final String work, final Place token) {}
+
+        /** Stop the work, and drop what was prepared for it. Also called after one of the other methods has thrown. */
+        default void onReleased(final String work) {}
+    }
+
+    /**
+     * The nodes of one workload.
+     *
+     * @param active those that are active, or are about to be
+     * @param standby those that are ready, in the order in which they would take over
+     */
+    public record Owners(List<NodeId> active, List<NodeId> standby) {
+
+        private static final Owners NONE = new Owners(List.of(), List.of());
+
+        public Owners {
+            active = List.copyOf(active);
+            standby = List.copyOf(standby);
+        }
+
+        private Owners with(final List<NodeId> queue) {
+            return new Owners(
+                    Stream.concat(active.stream(), queue.stream().limit(1)).toList(),
+                    Stream.concat(standby.stream(), queue.stream().skip(1)).toList());
+        }
+    }
+
+    private final OpenRoles open;
+    private final ActorRef<RolesSignal> actor;
+
+    private Roles(final OpenRoles open) {
+        this.open = open;
+        actor = open.node.services().spawn(RolesActor.create(open), "totemic-roles", ReplicaDispatcher.PROPS);
+        open.calls.callBackOn(open.node.services().callbacks());
+        open.calls.connect(actor, new RolesSignal.Attach(), OpenRoles.CLOSED);
+    }
+
+    /**
+     * Takes part until it is closed. The listener may be called before this method has returned.
+     *
+     * @param name at most 100 bytes
+     * @param workloads those that this node can take: at most 10 000 names of 1 to 200 characters. Other nodes may
+     *     list others.
+     * @throws IllegalStateException if roles of this name are open on this node
+     */
+    public static Roles open(
+            final TotemicNode node,
+            final String name,
+            final Collection<String> workloads,
+            final Redundancy redundancy,
+            final Listener listener) {
+        return open(node, name, workloads, redundancy, listener, node.services().callbacks());
+    }
+
+    /** The same with the executor of the listener. The simulator cannot block, so it delays calls to make them slow. */
+    @InternalApi
+    public static Roles open(
+            final TotemicNode node,
+            final String name,
+            final Collection<String> workloads,
+            final Redundancy redundancy,
+            final Listener listener,
+            final Executor executor) {
+        final String group = PREFIX + Objects.requireNonNull(name, "name");
+        final SortedSet<String> names = checked(workloads);
+        Objects.requireNonNull(redundancy, "redundancy");
+        final ListenerCalls calls = new ListenerCalls(group, Objects.requireNonNull(listener, "listener"), executor);
+        final OpenStates states = node.services().resources().openStates();
+        synchronized (Roles.class) {
+            if (find(states, name).isPresent()) {
+                throw new IllegalStateException(
+                        "the roles " + name + " are open on this node already: close them first");
+            }
+            final Roles roles = new Roles(new OpenRoles(node, group, names, redundancy, calls));
+            states.add(group, roles, roles.open.calls.whenStopped());
+            return roles;
+        }
+    }
+
+    private static Optional<Roles> find(final OpenStates states, final String name) {
+        return states.find(PREFIX + name, Roles.class, Roles::isClosed);
+    }
+
+    /** What operators see of the roles of this name, given the locks of their table. A keeper has only the table. */
+    @InternalApi
+    public static SortedMap<String, Owners> inspect(
+            final OpenStates states, final String name, final Stream<Content.QueuedLock> locks) {
+        final Map<Seat, List<NodeId>> queues = new LinkedHashMap<>();
+        locks.forEach(lock -> Seat.ofKey(lock.key())
+                .ifPresent(seat -> queues.put(
+                        seat,
+                        Stream.concat(lock.holders().stream(), lock.waiters().stream())
+                                .toList())));
+        return ownersOf(find(states, name).map(Roles::workloads).orElseGet(TreeSet::new), queues);
+    }
+
+    private static SortedSet<String> checked(final Collection<String> workloads) {
+        if (workloads.size() > WORKLOADS_MAX) {
+            throw new IllegalArgumentException("there are " + workloads.size() + " workloads, must be at most "
+                    + WORKLOADS_MAX + ": let each stand for a range of your keys");
+        }
+        final SortedSet<String> names = new TreeSet<>();
+        for (final String work : workloads) {
+            if (work.isEmpty() || work.length() > NAME_LENGTH_MAX) {
+                throw new IllegalArgumentException("the name of a workload has " + work.length()
+                        + " characters, must have 1 to " + NAME_LENGTH_MAX);
+            }
+            if (!StandardCharsets.UTF_8.newEncoder().canEncode(work)) {
+                throw new IllegalArgumentException(
+                        "the name of a workload has half of a surrogate pair, which cannot be sent");
+            }
+            if (!names.add(work)) {
+                throw new IllegalArgumentException(
+                        "the workload " + work + " is listed twice: for several active nodes, use Redundancy.of(2, 0)");
+            }
+        }
+        return Collections.unmodifiableSortedSet(names);
+    }
+
+    /** The workloads that this node has listed. */
+    public SortedSet<String> workloads() {
+        return open.workloads;
+    }
+
+    /**
+     * The fencing token, if this node is certainly active for the workload at this moment. Sends nothing. It is there
+     * when {@code onActive} is called, and gone before {@code onReleased} is. It is also empty while the quorum lease
+     * of the node is not held, as after a pause of the process, of which the listener learns only later.
+     *
+     * @throws IllegalArgumentException if this node has not listed the workload
+     */
+    public Optional<Place> token(final String work) {
+        if (!open.workloads.contains(work)) {
+            throw new IllegalArgumentException("this node has not listed the workload " + work + " in " + open.group);
+        }
+        return open.listener.token(work);
+    }
+
+    /**
+     * The nodes of each workload that this node lists or any node has, as far as this one knows. Sends nothing. No
+     * workload has owners while this node lacks quorum or is closed. Not for exclusion.
+     */
+    public SortedMap<String, Owners> owners() {
+        final WatchedTable.Snapshot table = isClosed() ? WatchedTable.Snapshot.UNKNOWN : open.table;
+        return ownersOf(open.workloads, new Queues(table.state(), table.place()).all());
+    }
+
+    private static SortedMap<String, Owners> ownersOf(final Set<String> listed, final Map<Seat, List<NodeId>> queues) {
+        final SortedMap<String, Owners> owners = new TreeMap<>();
+        listed.forEach(work -> owners.put(work, Owners.NONE));
+        queues.forEach((seat, queue) -> owners.put(
+                seat.workload(),
+                owners.getOrDefault(seat.workload(), Owners.NONE).with(queue)));
+        return Collections.unmodifiableSortedMap(owners);
+    }
+
+    /**
+     * Hands all roles over by planned moves, and takes none until the roles are closed and opened again. A role that
+     * no other node can take is released too. Call this before a planned stop.
+     *
+     * <p>Completes when the last {@code onReleased} has returned, so the listener must not wait for it. Fails with
+     * {@code IllegalStateException} if the roles were closed before, or if no role has ended for three times the
+     * listener timeout; the node goes on draining then.
+     */
+    public CompletionStage<Done> drain() {
+        return open.calls.<Done>call(
+                0,
+                (cause, explanation) -> {
+                    throw new IllegalStateException(explanation);
+                },
+                call -> actor.tell(new RolesSignal.Drain(call)));
+    }
+
+    /** Whether this was closed, or its node has left. */
+    public boolean isClosed() {
+        return open.calls.isRefusing();
+    }
+
+    /** Begins {@link #closeAsync}, and does not wait. */
+    @Override
+    public void close() {
+        open.calls.refuse(OpenRoles.CLOSED);
+        actor.tell(new RolesSignal.End(OpenRoles.CLOSED));
+        open.locks.close();
+    }
+
+    /**
+     * Gives up all roles without waiting for successors. Each passes on when {@code onReleased} has returned, or else
+     * after {@code totemic.replicas.hand-over}. Completes when all have.
+     */
+    public CompletionStage<Done> closeAsync() {
+        close();
+        return open.calls.whenStopped().thenCompose(released -> open.locks.closeAsync());
+    }
+}
