@@ -49,6 +49,7 @@
     <module>services/locks</module>
     <module>services/supervision</module>
     <module>services/messaging</module>
+    <module>services/roles</module>
     <module>services/keeper</module>
     <module>services/client</module>
     <module>services/gateway</module>
@@ -162,6 +163,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-supervision</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-roles</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-gateway</artifactId><version>${project.version}</version></dependency>

@@ -25,6 +25,7 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-roles</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-keeper</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-gateway</artifactId></dependency>

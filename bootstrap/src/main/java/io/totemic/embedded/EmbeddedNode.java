@@ -19,8 +19,11 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
+import io.totemic.roles.Redundancy;
+import io.totemic.roles.Roles;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +176,19 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
         }
         elections.put(name, LeaderElection.open(totemic, name, listener));
         return elections.get(name);
+    }
+
+    /**
+     * Takes a share of these workloads until the result is closed. Call this once on each node when it starts.
+     *
+     * @throws IllegalStateException if roles of this name are open on this node
+     */
+    public Roles roles(
+            final String name,
+            final Collection<String> workloads,
+            final Redundancy redundancy,
+            final Roles.Listener listener) {
+        return Roles.open(totemic, name, workloads, redundancy, listener);
     }
 
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */

@@ -12,6 +12,7 @@ import io.totemic.examples.idempotency.PaymentsNode;
 import io.totemic.examples.leader.LeaderNode;
 import io.totemic.examples.orders.OrderBookNode;
 import io.totemic.examples.ratelimit.RateLimitNode;
+import io.totemic.examples.roles.ImportNode;
 import io.totemic.examples.settings.SettingsNode;
 import io.totemic.examples.singleton.SingletonNode;
 import io.totemic.examples.supervised.ThermometerNode;
@@ -38,6 +39,7 @@ public final class Examples {
             Map.entry("leader", LeaderNode::main),
             Map.entry("orders", OrderBookNode::main),
             Map.entry("ratelimit", RateLimitNode::main),
+            Map.entry("roles", ImportNode::main),
             Map.entry("settings", SettingsNode::main),
             Map.entry("singleton", SingletonNode::main),
             Map.entry("supervised", ThermometerNode::main)));

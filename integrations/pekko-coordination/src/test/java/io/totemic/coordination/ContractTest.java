@@ -222,7 +222,7 @@ final class ContractTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SINGLETON", "ELECTION"})
+    @EnumSource(names = {"SINGLETON", "ELECTION", "ROLE_STANDBY", "ROLE_ACTIVE"})
     void shouldLeaveOnlyWhenTheHolderHasFinishedItsStep(final PublicService service) throws Exception {
         start("");
         block(service.open(node, closing));

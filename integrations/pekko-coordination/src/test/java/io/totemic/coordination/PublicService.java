@@ -27,6 +27,8 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateMachine;
+import io.totemic.roles.Redundancy;
+import io.totemic.roles.Roles;
 import io.totemic.singleton.ClusterSingleton;
 import io.totemic.stream.GroupStreams;
 import io.totemic.topic.From;
@@ -40,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -230,6 +233,36 @@ enum PublicService {
             };
         }
     },
+    ROLE_STANDBY {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return roles(node, closing, code -> new Roles.Listener() {
+                @Override
+                public void onStandby(final String work) {
+                    code.run();
+                }
+            });
+        }
+    },
+    ROLE_ACTIVE {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            return roles(node, closing, code -> new Roles.Listener() {
+                @Override
+                public void onActive(final String work, final Place token) {
+                    code.run();
+                }
+            });
+        }
+    },
+    ROLE_DRAIN {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final Roles roles = Roles.open(node, "drained", List.of("a"), Redundancy.of(1, 1), new Roles.Listener() {});
+            closing.add(roles::close);
+            return code -> roles.drain().thenRun(code);
+        }
+    },
     SINGLETON {
         @Override
         Use open(final Totemic node, final List<Runnable> closing) {
@@ -296,6 +329,23 @@ enum PublicService {
 
     /** Opens the service, and adds what closes it, if anything does. */
     abstract Use open(Totemic node, List<Runnable> closing);
+
+    private static Use roles(
+            final Totemic node, final List<Runnable> closing, final Function<Runnable, Roles.Listener> listener) {
+        return code -> {
+            final CompletableFuture<Done> called = new CompletableFuture<>();
+            final CompletionStage<Void> used = called.thenRun(code);
+            final Roles roles = Roles.open(node, freshName(), List.of("a"), Redundancy.of(1, 1), listener.apply(() -> {
+                called.complete(Done.getInstance());
+                used.toCompletableFuture().join();
+            }));
+            final Runnable close = () -> roles.closeAsync().thenRun(() -> called.cancel(false));
+            closing.add(close);
+            used.whenComplete((done, failure) -> close.run());
+            node.whenTerminated().thenRun(close);
+            return used;
+        };
+    }
 
     private static String freshName() {
         return "name-" + NAMES.incrementAndGet();

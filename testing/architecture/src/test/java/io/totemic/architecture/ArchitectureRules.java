@@ -125,6 +125,7 @@ final class ArchitectureRules {
         // An election reads the name of its leader from the nodelist.
         arrows.put("lock", with(service, "replicated", "settings", "config"));
         arrows.put("singleton", with(service, "replicated", "lock"));
+        arrows.put("roles", with(service, "replicated", "lock"));
         // Queues and topics fail as maps do, and the names of those types are promised.
         arrows.put("messaging", with(service, "replicated", "map"));
         arrows.put("queue", with(service, "replicated", "map", "messaging"));

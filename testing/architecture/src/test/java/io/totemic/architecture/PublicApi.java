@@ -54,6 +54,7 @@ final class PublicApi {
             "io.totemic.members",
             "io.totemic.protocol.group",
             "io.totemic.replicated",
+            "io.totemic.roles",
             "io.totemic.simulation.junit",
             "io.totemic.simulation.kit",
             "io.totemic.singleton",

@@ -31,6 +31,7 @@ final class ServiceProtocolsTest {
         lock       | DistributedLock$Command        | LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
         queue      | QueueSignal                    | QueueActor
+        roles      | RolesSignal                    | RolesActor Participation
         gateway    | GatewaySignal                  | GatewayActor
         keeper     | KeeperActor$Command            | KeeperActor
             members    | Members$Command                | MembersActor

@@ -19,6 +19,7 @@ import io.totemic.systemtests.outages.SteadyScenario;
 import io.totemic.systemtests.people.BackupScenario;
 import io.totemic.systemtests.people.PeopleScenario;
 import io.totemic.systemtests.people.StateUpgradeScenario;
+import io.totemic.systemtests.roles.RolesScenario;
 import io.totemic.systemtests.sick.ClockStepScenario;
 import io.totemic.systemtests.sick.DisksScenario;
 import io.totemic.systemtests.sick.IdleLinksScenario;
@@ -70,6 +71,7 @@ import picocli.CommandLine.Command;
             RekeyingScenario.class,
             ReloadScenario.class,
             RestartScenario.class,
+            RolesScenario.class,
             RollingScenario.class,
             SoakScenario.class,
             SpareLinkScenario.class,

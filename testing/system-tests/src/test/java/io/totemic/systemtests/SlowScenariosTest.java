@@ -65,6 +65,7 @@ final class SlowScenariosTest {
                 "lost-group",
                 "map-faults --leased-reads",
                 "multicast --from 7ff25a75",
+                "roles --from 7ff25a75",
                 "networks --seconds 20",
                 "one-way",
                 "outages --columns SILENCE,DEFAULTS --repeats 3 --faults KILL,CABLE,FREEZE,PAUSE,LINK",

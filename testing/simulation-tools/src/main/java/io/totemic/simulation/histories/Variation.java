@@ -77,6 +77,7 @@ public record Variation(
                     SINGLETON_PAUSED,
                     LOCK_TABLE,
                     LOCK_TABLE_PAUSED,
+                    ROLES,
                     DURABLE,
                     CLIENTS,
                     TOPIC,
