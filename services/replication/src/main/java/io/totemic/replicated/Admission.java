@@ -12,6 +12,7 @@ import io.totemic.replicated.ReplicaSignal.CallInOrder;
 import io.totemic.replicated.ReplicaSignal.Gathered;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
@@ -21,6 +22,7 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Standing;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -81,6 +83,15 @@ final class Admission<S, C, R> {
         gather();
         core.onReadOrdered(request, effects);
         effects.drainTo(ReplicaEffect::applyTo, handler);
+    }
+
+    /** A read outlasts a change of the ring that the commands before it do not, and must not overtake them then. */
+    void readAfterSeries(final Consumer<Answer<S>> client) {
+        final BooleanSupplier hasFailed = clients.line().watchSeries();
+        read(answer -> client.accept(
+                answer instanceof Done<S> && hasFailed.getAsBoolean()
+                        ? new TryAgain<>("an earlier command is being repeated")
+                        : answer));
     }
 
     /** Reads the state after the last entry that was applied, when clients may see it. */

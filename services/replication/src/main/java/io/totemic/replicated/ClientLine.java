@@ -10,6 +10,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,10 @@ final class ClientLine<S, R> {
 
     record News<S, R>(Optional<Observation<S>> observation, List<Answered<R>> answers) {}
 
+    private static final class Series {
+        private long firstFailed = Long.MAX_VALUE;
+    }
+
     private final Consumer<News<S, R>> client;
     private Optional<Observation<S>> observation = Optional.empty();
     private List<Answered<R>> answers = new ArrayList<>();
@@ -32,7 +37,7 @@ final class ClientLine<S, R> {
     private long nextRequest = FIRST_REQUEST;
     private long requestOfCallZero;
     private int unanswered;
-    private boolean isBroken;
+    private Series current = new Series();
 
     ClientLine(final Consumer<News<S, R>> client) {
         this.client = client;
@@ -46,7 +51,7 @@ final class ClientLine<S, R> {
         if (series != ofSeries) {
             series = ofSeries;
             requestOfCallZero = nextRequest - call;
-            isBroken = false;
+            current = new Series();
         }
         unanswered++;
         nextRequest = requestOfCallZero + call + 1;
@@ -58,7 +63,14 @@ final class ClientLine<S, R> {
     }
 
     boolean isBroken() {
-        return isBroken;
+        return current.firstFailed != Long.MAX_VALUE;
+    }
+
+    /** Tells at any later time whether one of the commands so far in this series has failed, and may be sent again. */
+    BooleanSupplier watchSeries() {
+        final Series watched = current;
+        final long end = nextRequest;
+        return () -> watched.firstFailed < end;
     }
 
     boolean hasUnanswered() {
@@ -67,7 +79,9 @@ final class ClientLine<S, R> {
 
     void answer(final long request, final Answer<R> answer) {
         unanswered--;
-        isBroken |= !isFinal(answer);
+        if (!isFinal(answer)) {
+            current.firstFailed = Math.min(current.firstFailed, request);
+        }
         answers.add(new Answered<>(request - requestOfCallZero, answer));
     }
 

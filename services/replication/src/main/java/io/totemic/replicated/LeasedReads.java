@@ -58,7 +58,11 @@ record LeasedReads<S, C, R>(
     }
 
     private void readInOrder(final CallRead<S, C, R> call) {
-        admission.read(call::answerOnce);
+        if (call.followsSeries()) {
+            admission.readAfterSeries(call::answerOnce);
+        } else {
+            admission.read(call::answerOnce);
+        }
     }
 
     /** A node that was restarted has forgotten its promises, on which an absent one may still serve reads. */

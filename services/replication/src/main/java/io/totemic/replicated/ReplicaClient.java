@@ -272,6 +272,7 @@ public final class ReplicaClient<S, C, R> {
     private void sendRead(final boolean isOrdered, final BiConsumer<Answer<S>, BooleanSupplier> client) {
         replica.tell(new CallRead<>(
                 isOrdered,
+                isOrdered && inFlight > 0,
                 (answer, isLatest) -> client.accept(
                         answer instanceof Done<Remembered<S, R>> done
                                 ? new Done<>(done.result().state(), done.place())

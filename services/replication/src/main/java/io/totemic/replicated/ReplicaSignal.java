@@ -38,7 +38,7 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
 
     /** Beside the answer, the client gets what tells any thread whether that state is still the latest of all. */
-    record CallRead<S, C, R>(boolean isOrdered, BiConsumer<Answer<S>, BooleanSupplier> client)
+    record CallRead<S, C, R>(boolean isOrdered, boolean followsSeries, BiConsumer<Answer<S>, BooleanSupplier> client)
             implements ReplicaSignal<S, C, R> {
 
         void answerOnce(final Answer<S> answer) {

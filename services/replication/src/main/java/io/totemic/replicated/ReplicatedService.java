@@ -88,7 +88,7 @@ public final class ReplicatedService<S, C, R> {
 
     /** A linearizable read, which follows the earlier commands of this node. It is not repeated. */
     public CompletionStage<Answer<S>> read() {
-        return call(0, (interest, client) -> new CallRead<>(true, (answer, isLatest) -> client.accept(answer)));
+        return call(0, (interest, client) -> new CallRead<>(true, false, (answer, isLatest) -> client.accept(answer)));
     }
 
     /** Erases the state on all nodes, and closes it there. */

@@ -6,6 +6,7 @@ package io.totemic.simulation.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.calls.Reply;
 import io.totemic.client.HeldLock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
@@ -19,6 +20,7 @@ import io.totemic.lock.ProxyLock;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
+import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
@@ -26,6 +28,7 @@ import io.totemic.map.Write;
 import io.totemic.map.core.Bytes;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -33,7 +36,9 @@ import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -295,6 +300,30 @@ final class SimulatedClientsTest {
 
         assertThat(lock(cluster.client(3)).token()).isGreaterThan(held.token());
         assertThat(held.isHeld()).isFalse();
+    }
+
+    /** Found by seed 2915300096 of the history "clients": an ephemeral entry outlived its session. */
+    @SimulatedTest(seeds = 4)
+    void shouldNotLetAnOrderedReadOvertakeAWriteThatIsRepeated(final SimulatedCluster given) {
+        start(given);
+        final ProxyMap map = cluster.totemic(1)
+                .services()
+                .resources()
+                .openStates()
+                .find(KeptCluster.MAP, ProxyMap.class, ProxyMap::isClosed)
+                .orElseThrow();
+
+        final Map<CompletionStage<Place>, CompletionStage<ProxyMap.Moment>> readsAfterWrites = new LinkedHashMap<>();
+
+        // The node sends the calls that it finds on waking up, before it hears that its ring has ended.
+        cluster.pause(1, Duration.ofSeconds(cluster.seed() * 3));
+        for (int call = 0; call < 100; call++) {
+            readsAfterWrites.put(ofNode.put("a", "b"), map.read(new Reply<>()));
+            cluster.runFor(Duration.ofMillis(130));
+        }
+
+        readsAfterWrites.forEach(
+                (write, read) -> assertThat(await(read).place()).isGreaterThanOrEqualTo(await(write)));
     }
 
     private static void assertOnlyLastIsFull(final List<Answer> answers) {
