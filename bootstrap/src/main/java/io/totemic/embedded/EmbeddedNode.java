@@ -129,6 +129,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      * @throws IllegalArgumentException if it is open with another type
      */
     @SuppressWarnings("unchecked") // the types are compared
+    @Override
     public synchronized <T> WorkQueue<T> queue(final String name, final Class<T> type) {
         queues.values().removeIf(open -> open.queue.isClosed());
         final OpenQueue open = queues.computeIfAbsent(

@@ -198,6 +198,7 @@ final class ClientOverHttpsTest {
     @Test
     void shouldAnswerEachExampleAsDescribed() throws Exception {
         site.node.map("visits", String.class, Long.class);
+        site.node.queue("mails", String.class);
         site.node.topic("alerts", String.class);
         final JsonNode document = JSON.readTree(send("GET", "/openapi.json", "").body());
         final List<String> called = new ArrayList<>();

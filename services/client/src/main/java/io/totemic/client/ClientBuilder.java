@@ -127,7 +127,7 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Refuses calls to a map or topic that does not exist, instead of having the keepers create it. */
+    /** Refuses calls to a map, queue or topic that does not exist, instead of having the keepers create it. */
     public ClientBuilder existingMapsOnly() {
         createsMaps = false;
         return this;

@@ -10,11 +10,13 @@ import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.map.SharedMap;
+import io.totemic.queue.WorkQueue;
 import io.totemic.topic.Topic;
 
 /**
- * The locks, elections and maps of a cluster. A service class that takes this interface runs on an {@code EmbeddedNode}
- * and on a {@link TotemicClient} alike, and nodes and clients share what has the same name. Safe from any thread.
+ * The locks, elections, maps, queues and topics of a cluster. A service class that takes this interface runs on an
+ * {@code EmbeddedNode} and on a {@link TotemicClient} alike, and nodes and clients share what has the same name. Safe
+ * from any thread.
  */
 @DoNotImplement
 public interface Coordinator extends AutoCloseable {
@@ -38,6 +40,13 @@ public interface Coordinator extends AutoCloseable {
      * @throws IllegalArgumentException if it is open with another type
      */
     <T> Topic<T> topic(String name, Class<T> values);
+
+    /**
+     * The work queue of this name. Later calls return the same object, until it is closed.
+     *
+     * @throws IllegalArgumentException if it is open with another type
+     */
+    <T> WorkQueue<T> queue(String name, Class<T> type);
 
     /** The election of this name, in which this process is a candidate from the first call on. */
     Election election(String name);

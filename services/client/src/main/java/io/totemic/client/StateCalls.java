@@ -26,14 +26,16 @@ final class StateCalls {
 
     final Loop loop;
     final StateName state;
+    final Attachment attachment;
 
-    private final Attachment attachment;
     private final ClientWatches watches;
     private final Duration timeout;
     private final List<Lane> lanes = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private volatile boolean mayCreate;
+    private volatile Runnable onSession = () -> {};
+    private volatile CompletableFuture<?> ownWork = CompletableFuture.completedFuture(null);
 
     StateCalls(
             final Loop loop,
@@ -57,14 +59,25 @@ final class StateCalls {
         return lane;
     }
 
-    /** Called by the loop when the node may serve again. */
+    /** Called by the loop when the node may serve again, or the session has ended. */
     void resume() {
         lanes.forEach(Lane::send);
+        onSession.run();
+    }
+
+    /** Has the loop run {@code review} with each {@link #resume}. The state is not drained before {@code over}. */
+    void liveInSession(final Runnable review, final CompletableFuture<?> over) {
+        onSession = review;
+        ownWork = over;
     }
 
     /** False once the state has answered, so that a later call does not bring back one that was destroyed. */
     boolean mayCreate() {
         return mayCreate;
+    }
+
+    void onExists() {
+        mayCreate = false;
     }
 
     /** Completes on the loop, and fails with {@link NotDoneException}. Cancelling it withdraws the call. */
@@ -80,7 +93,7 @@ final class StateCalls {
             if (result.answer() instanceof Answer.NotDone notDone) {
                 throw new NotDoneException(notDone.reason(), notDone.explanation());
             }
-            mayCreate = false;
+            onExists();
             return read.apply(result.answer());
         });
         final var unused = done.whenComplete((value, failure) -> {
@@ -135,7 +148,7 @@ final class StateCalls {
                 final var unused = CompletableFuture.allOf(lanes.stream()
                                 .map(lane -> lane.close(why, DRAIN))
                                 .toArray(CompletableFuture<?>[]::new))
-                        .thenRun(() -> drained.complete(null));
+                        .runAfterBoth(ownWork, () -> drained.complete(null));
             });
         }
     }

@@ -22,6 +22,8 @@ import io.totemic.lock.ThreadLocks;
 import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
 import io.totemic.payload.PlainPayloads;
+import io.totemic.queue.TypedQueue;
+import io.totemic.queue.WorkQueue;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TypedTopic;
 import java.time.Duration;
@@ -37,7 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * The locks, elections, maps and topics of a cluster, for a program that is not one of its nodes.
+ * The locks, elections, maps, queues and topics of a cluster, for a program that is not one of its nodes.
  *
  * <pre>
  * try (TotemicClient client = TotemicClient.builder("https://a:7627", "https://b:7627").tokenFile(file).connect()) {
@@ -75,6 +77,7 @@ public final class TotemicClient implements Coordinator {
         @Override
         public void onLeft() {
             locks.onLeft();
+            states.values().forEach(open -> open.calls.resume());
         }
     }
 
@@ -85,6 +88,7 @@ public final class TotemicClient implements Coordinator {
     private final Duration timeout;
     private final boolean createsStates;
     private final Map<String, OpenState> states = new ConcurrentSkipListMap<>();
+    private final ClientQueue.Shared consumers = new ClientQueue.Shared();
     private final Map<String, Election> elections = new TreeMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile boolean isClosed;
@@ -217,6 +221,33 @@ public final class TotemicClient implements Coordinator {
                 StateName.Kind.TOPIC.named(name),
                 List.of(values),
                 calls -> new TypedTopic<>(name, new ClientTopic(calls), values));
+    }
+
+    @Override
+    public <T> WorkQueue<T> queue(final String name, final Class<T> type) {
+        return queue(name, PayloadType.of(type));
+    }
+
+    /** A queue with a generic type. */
+    public <T> WorkQueue<T> queue(final String name, final PayloadType<T> type) {
+        return open(
+                StateName.Kind.QUEUE.named(name),
+                List.of(type.type()),
+                calls -> queueOf(calls, PlainPayloads.codecOf(type)));
+    }
+
+    /** A queue with a codec of your own, which all its users must share. */
+    public <T> WorkQueue<T> queue(final String name, final PayloadCodec<T> codec) {
+        return open(StateName.Kind.QUEUE.named(name), List.of(codec), calls -> queueOf(calls, codec));
+    }
+
+    private <T> WorkQueue<T> queueOf(final StateCalls calls, final PayloadCodec<T> codec) {
+        return new TypedQueue<>(
+                calls.state.name(),
+                new ClientQueue(calls, consumers),
+                codec,
+                loop.transport.callbacks(),
+                loop.transport.handlers());
     }
 
     @SuppressWarnings("unchecked") // the types are compared

@@ -20,6 +20,9 @@ import io.totemic.map.NotDoneException;
 import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.queue.Schedule;
+import io.totemic.queue.TypedQueue;
+import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
@@ -50,6 +53,7 @@ final class WithoutPekkoTest {
 
     private static final class OneEntry extends RealTimeTransport {
         private List<Answer.Item> entries = List.of();
+        private List<Answer.ClaimedJob> jobs = List.of();
         private List<Answer.Event> events = List.of();
 
         @Override
@@ -82,6 +86,13 @@ final class WithoutPekkoTest {
                         .map(edit -> new Answer.Item(edit.key(), edit.value(), PLACE))
                         .toList();
                 return new Answer.Written(PLACE, true, null);
+            }
+            if (call instanceof Call.PutJob put) {
+                jobs = List.of(new Answer.ClaimedJob(1, put.id(), put.value(), 1, 0, 0, PLACE));
+                return new Answer.Effect(true, PLACE);
+            }
+            if (call instanceof Call.TakeJobs take) {
+                return new Answer.Jobs(1, 1, take.after() == 0 ? jobs : List.of(), List.of());
             }
             if (call instanceof Call.Publish publish) {
                 events = List.of(new Answer.Event(PLACE, publish.key(), publish.value()));
@@ -150,6 +161,24 @@ final class WithoutPekkoTest {
     }
 
     @Test
+    void shouldRepeatAndConsumeAJob() throws Exception {
+        try (TotemicClient client = TotemicClient.over(new OneEntry())) {
+            final WorkQueue<String> queue = client.queue("mails", String.class);
+            final CompletableFuture<String> told = new CompletableFuture<>();
+
+            queue.repeat("a", "digest", Schedule.cron("0 6 * * *", ZoneOffset.UTC))
+                    .toCompletableFuture()
+                    .get();
+            queue.consume(1, job -> {
+                told.complete(job.value());
+                throw new IllegalStateException("to be logged");
+            });
+
+            assertThat(told.get()).isEqualTo("digest");
+        }
+    }
+
+    @Test
     void shouldLockAndLead() throws Exception {
         try (TotemicClient client = TotemicClient.over(new OneEntry())) {
             final CompletableFuture<Place> elected = new CompletableFuture<>();
@@ -179,6 +208,7 @@ final class WithoutPekkoTest {
                 TotemicClient.class,
                 RemoteMap.class,
                 TypedTopic.class,
+                TypedQueue.class,
                 FencedLock.class,
                 ClientElection.class,
                 Snapshot.class)) {

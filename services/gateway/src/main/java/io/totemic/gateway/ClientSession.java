@@ -12,7 +12,9 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
 import io.totemic.map.core.Bytes;
+import io.totemic.queue.ProxyQueue;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,8 +47,9 @@ final class ClientSession {
     final Set<ProxyMap> maps = new LinkedHashSet<>();
 
     private final Watches allWatches;
-    private final Runnable onLockChanged;
+    private final Runnable onNews;
     private final Map<Long, SessionLock> locks = new LinkedHashMap<>();
+    private final Map<Long, SessionConsumer> consumers = new LinkedHashMap<>();
     private final Map<Long, Watches.Watch> watches = new LinkedHashMap<>();
 
     /** The changed keys of each watch that has changes; none if any key may have changed. */
@@ -58,17 +61,13 @@ final class ClientSession {
     private long notedBytes;
     private long activeAtNs;
 
-    /** {@code onLockChanged} runs on any thread, and must lead to {@link #review}. */
+    /** {@code onNews} runs on any thread, and must lead to {@link #review}. */
     ClientSession(
-            final String id,
-            final long number,
-            final Watches allWatches,
-            final Runnable onLockChanged,
-            final long nowNs) {
+            final String id, final long number, final Watches allWatches, final Runnable onNews, final long nowNs) {
         this.id = id;
         this.number = number;
         this.allWatches = allWatches;
-        this.onLockChanged = onLockChanged;
+        this.onNews = onNews;
         activeAtNs = nowNs;
     }
 
@@ -90,8 +89,7 @@ final class ClientSession {
                     Reason.FULL, "a session can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
             return;
         }
-        final SessionLock lock =
-                locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, onLockChanged));
+        final SessionLock lock = locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, onNews));
         if (!lock.isRepeatedBy(call)) {
             question.refuse(Reason.REFUSED, "id " + call.id() + " is in use for another lock: choose a new one");
             return;
@@ -128,7 +126,70 @@ final class ClientSession {
             final LongFunction<Answer> answerAt,
             final long nowNs) {
         parked.add(new Parked(question, nowNs + Limits.WAIT_MAX.toNanos(), until::isDone, answerAt));
-        final var unused = until.thenRun(onLockChanged);
+        final var unused = until.thenRun(onNews);
+    }
+
+    /** {@code freeSlots} is what the consumers of all sessions leave. */
+    Answer onConsume(final Call.Consume call, final ProxyQueue queue, final int freeSlots, final long nowNs) {
+        final SessionConsumer known = consumers.get(call.consumer());
+        if (known != null && !known.queue.equals(queue)) {
+            return new Answer.NotDone(
+                    Reason.REFUSED, "consumer " + call.consumer() + " has another queue: choose a new number");
+        }
+        if (call.slots() > Math.max(0, freeSlots) + (known == null ? 0 : known.load())
+                || (known == null && consumers.size() >= Limits.CONSUMERS_IN_SESSION_MAX)) {
+            return new Answer.NotDone(Reason.FULL, "the session has too many consumers, or its node too many slots");
+        }
+        try {
+            consumers
+                    .computeIfAbsent(
+                            call.consumer(), absent -> new SessionConsumer(queue, call.redelivery(), onNews, nowNs))
+                    .resize(call.slots());
+            return new Answer.Done();
+        } catch (final IllegalStateException noRoom) {
+            return new Answer.NotDone(Reason.FULL, noRoom.getMessage());
+        }
+    }
+
+    void onConsumerCall(final Question question, final Call.ToConsumer call, final long nowNs) {
+        final SessionConsumer consumer = consumers.get(call.consumer());
+        if (call instanceof Call.StopConsumer) {
+            Optional.ofNullable(consumers.remove(call.consumer())).ifPresent(stopped -> stopped.stop(true));
+            question.answer(new Answer.Done());
+        } else if (consumer == null) {
+            question.refuse(Reason.REFUSED, "the session has no consumer " + call.consumer());
+        } else if (call instanceof Call.TakeJobs take) {
+            consumer.onAsked(take.after(), nowNs);
+            parked.add(new Parked(
+                    question,
+                    nowNs + waitNs(Objects.requireNonNullElse(take.waitMs(), Long.MAX_VALUE)),
+                    consumer::hasNews,
+                    atNs -> consumer.report()));
+        } else {
+            final CompletableFuture<Boolean> effect =
+                    call instanceof Call.EndJob end ? consumer.end(end) : consumer.extend((Call.ExtendJob) call);
+            park(
+                    question,
+                    effect,
+                    atNs -> effect.isDone() && !effect.isCompletedExceptionally()
+                            ? Answer.Effect.of(effect.join())
+                            : new Answer.NotDone(Reason.UNKNOWN, "the queue has not confirmed it"),
+                    nowNs);
+        }
+    }
+
+    int slots() {
+        return consumers.values().stream().mapToInt(SessionConsumer::load).sum();
+    }
+
+    void stopUselessConsumers(final long nowNs) {
+        for (final Iterator<SessionConsumer> all = consumers.values().iterator(); all.hasNext(); ) {
+            final SessionConsumer consumer = all.next();
+            if (consumer.queue.isClosed() || consumer.isAbandoned(nowNs)) {
+                all.remove();
+                consumer.stop(consumer.queue.isClosed());
+            }
+        }
     }
 
     Answer onWatch(final Watches.Watch watch) {
@@ -164,13 +225,13 @@ final class ClientSession {
     }
 
     /**
-     * Answers the calls that need not wait any longer. Each answer prolongs the session, since it may carry a lease.
+     * Answers the calls that need not wait any longer. Each answer that may carry a lease prolongs the session.
      */
     void review(final boolean isServing, final boolean isLeaving, final long nowNs) {
         for (final Parked call : parked) {
             if (isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {
                 call.question.answer(call.answerAt.apply(nowNs));
-                activeAtNs = nowNs;
+                activeAtNs = call.question.call() instanceof Call.ToConsumer ? activeAtNs : nowNs;
             }
         }
         parked.removeIf(call -> call.question.isAnswered());
@@ -214,7 +275,8 @@ final class ClientSession {
     }
 
     /** The client has closed the session, or all its leases are long over. */
-    void end() {
+    void end(final boolean isPlanned) {
+        consumers.values().forEach(consumer -> consumer.stop(isPlanned));
         locks.values().forEach(lock -> {
             final var unused = lock.proxy.release();
         });

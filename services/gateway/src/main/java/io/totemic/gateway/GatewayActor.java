@@ -17,6 +17,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
 import io.totemic.protocol.QuorumLease;
+import io.totemic.queue.ProxyQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +44,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private static final Logger CLIENT = NodeLoggers.get("totemic.CLIENT");
     private static final int SESSIONS_MAX = 1_024;
     private static final int LOCKS_MAX = 16_384;
+    private static final int SLOTS_MAX = 16_384;
     private static final Duration TICK = Duration.ofMillis(50);
 
     /** How long a call waits for its state to be opened. */
@@ -69,6 +71,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final RunningCalls running = new RunningCalls();
     private final MapRequests maps;
     private final TopicRequests topics = new TopicRequests(running);
+    private final QueueRequests queues = new QueueRequests(running);
     private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
     private final List<Arrival> opening = new ArrayList<>();
     private boolean isLeaving;
@@ -121,7 +124,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             if (!tryToMake(arrival)) {
                 opening.add(arrival);
             }
-        } else if (message instanceof GatewaySignal.LockChanged changed) {
+        } else if (message instanceof GatewaySignal.SessionChanged changed) {
             Optional.ofNullable(sessions.get(changed.session())).ifPresent(this::review);
         } else if (message instanceof GatewaySignal.StateChanged changed) {
             watches.collect(changed.state());
@@ -151,13 +154,14 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         running.onTick(nowNs);
         maps.onTick(nowNs);
         for (final ClientSession session : List.copyOf(sessions.values())) {
+            session.stopUselessConsumers(nowNs);
             review(session);
             if (session.hasRunOut(nowNs)) {
                 CLIENT.info(
                         "A client has sent no heartbeat for {} s. Its session ends, with {} requests for locks",
                         Limits.SESSION_TIMEOUT.toSeconds(),
                         session.locks());
-                end(session);
+                end(session, false);
             }
         }
         states.closeUnused(table -> sessions.values().stream().anyMatch(session -> session.uses(table)), nowNs);
@@ -171,9 +175,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         session.review(isServing(), isLeaving, clock.nowNs());
     }
 
-    private void end(final ClientSession session) {
+    private void end(final ClientSession session, final boolean isPlanned) {
         sessions.remove(session.id);
-        session.end();
+        session.end(isPlanned);
         session.maps.forEach(map -> maps.evict(map, session.number));
     }
 
@@ -227,6 +231,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         if (call instanceof Call.InSession in) {
             return String.valueOf(in.session());
         }
+        if (call instanceof Call.Consume consume) {
+            return consume.session();
+        }
         return call instanceof Call.Write write ? write.session() : null;
     }
 
@@ -267,10 +274,25 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     .ifPresentOrElse(
                             topic -> topics.begin(question, topic, arrivedNs),
                             () -> states.refuseAbsent(question, call));
+        } else if (question.call() instanceof Call.ToQueue call) {
+            states.queue(call.queue())
+                    .ifPresentOrElse(
+                            queue -> makeForQueue(question, queue, arrivedNs),
+                            () -> states.refuseAbsent(question, call));
         } else if (session == null) {
             openSession(question);
         } else {
             makeInSession(question, session, arrivedNs);
+        }
+    }
+
+    private void makeForQueue(final Question question, final ProxyQueue queue, final long arrivedNs) {
+        if (question.call() instanceof Call.Consume call) {
+            final int freeSlots = SLOTS_MAX
+                    - sessions.values().stream().mapToInt(ClientSession::slots).sum();
+            question.answer(sessions.get(call.session()).onConsume(call, queue, freeSlots, clock.nowNs()));
+        } else {
+            queues.begin(question, queue, arrivedNs);
         }
     }
 
@@ -288,7 +310,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                         id,
                         random.getMostSignificantBits(),
                         watches,
-                        () -> self.tell(new GatewaySignal.LockChanged(id)),
+                        () -> self.tell(new GatewaySignal.SessionChanged(id)),
                         clock.nowNs()));
         question.answer(new Answer.SessionOpened(
                 id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis()));
@@ -311,11 +333,13 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         } else if (call instanceof Call.WatchTopic watch) {
             question.answer(
                     session.onWatch(new Watches.Watch(session, watch.id(), StateName.Kind.TOPIC.named(watch.topic()))));
+        } else if (call instanceof Call.ToConsumer toConsumer) {
+            session.onConsumerCall(question, toConsumer, arrivedNs);
         } else if (call instanceof Call.Unwatch unwatch) {
             session.onUnwatch(unwatch.id());
             question.answer(new Answer.Done());
         } else if (call instanceof Call.CloseSession) {
-            end(session);
+            end(session, true);
             question.answer(new Answer.Done());
         }
     }

@@ -11,7 +11,7 @@ import java.util.List;
 sealed interface GatewaySignal {
     record Batch(List<Question> questions) implements GatewaySignal {}
 
-    record LockChanged(String session) implements GatewaySignal {}
+    record SessionChanged(String session) implements GatewaySignal {}
 
     record StateChanged(StateName state) implements GatewaySignal {}
 

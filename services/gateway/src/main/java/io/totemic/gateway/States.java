@@ -13,6 +13,7 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.ProxyLock;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
+import io.totemic.queue.ProxyQueue;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.topic.ProxyTopic;
@@ -56,10 +57,15 @@ final class States {
         return open.find(ProxyTopic.GROUP_PREFIX + name, ProxyTopic.class, ProxyTopic::isClosed);
     }
 
+    Optional<ProxyQueue> queue(final String name) {
+        return open.find(ProxyQueue.groupOf(name), ProxyQueue.class, ProxyQueue::isClosed);
+    }
+
     /** Empty while the state is not open. */
     Optional<Followed> follow(final StateName state, final Runnable onChanged) {
         return switch (state.kind()) {
             case MAP -> map(state.name()).map(map -> Followed.of(map, onChanged));
+            case QUEUE -> throw new IllegalArgumentException("a queue has consumers, and no watches");
             case TOPIC -> topic(state.name()).map(topic -> Followed.of(topic::isClosed, topic::follow, onChanged));
         };
     }
@@ -67,6 +73,7 @@ final class States {
     private boolean isOpen(final StateName state) {
         return switch (state.kind()) {
             case MAP -> map(state.name()).isPresent();
+            case QUEUE -> queue(state.name()).isPresent();
             case TOPIC -> topic(state.name()).isPresent();
         };
     }
@@ -78,6 +85,7 @@ final class States {
     Optional<String> obstacleOf(final StateName state) {
         return switch (state.kind()) {
             case MAP -> Optional.empty();
+            case QUEUE -> queue(state.name()).flatMap(ProxyQueue::obstacle);
             case TOPIC -> topic(state.name()).flatMap(ProxyTopic::obstacle);
         };
     }
@@ -109,8 +117,8 @@ final class States {
             question.refuse(
                     Reason.FULL,
                     OPEN_MAX
-                            + " maps and elections are open on this node, and clients may add no more:"
-                            + " destroy maps that are not needed");
+                            + " states are open on this node, and clients may add no more:"
+                            + " destroy maps, queues or topics that are not needed");
         }
         return !question.isAnswered();
     }

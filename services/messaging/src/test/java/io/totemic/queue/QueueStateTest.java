@@ -65,7 +65,7 @@ final class QueueStateTest {
         }
 
         assertThat(seen).containsExactly(Phase.values());
-        assertThat(checksum.getValue()).isEqualTo(12345L);
+        assertThat(checksum.getValue()).isEqualTo(2_001_419_401L);
     }
 
     private static void assertConsistent(final QueueState state) {

@@ -11,6 +11,8 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.Reason;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Stored;
+import io.totemic.queue.JobCounts;
+import io.totemic.queue.QueueStore;
 import io.totemic.replicated.Place;
 import io.totemic.topic.core.Page;
 import io.totemic.topic.core.StoredEvent;
@@ -31,7 +33,10 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.Written.class, name = "written"),
     @JsonSubTypes.Type(value = Answer.Unmet.class, name = "unmet"),
     @JsonSubTypes.Type(value = Answer.AtPlace.class, name = "place"),
-    @JsonSubTypes.Type(value = Answer.Events.class, name = "events")
+    @JsonSubTypes.Type(value = Answer.Events.class, name = "events"),
+    @JsonSubTypes.Type(value = Answer.Effect.class, name = "effect"),
+    @JsonSubTypes.Type(value = Answer.Counts.class, name = "counts"),
+    @JsonSubTypes.Type(value = Answer.Jobs.class, name = "jobs")
 })
 public sealed interface Answer {
     /** The length of the keys and values that this answer carries. */
@@ -126,6 +131,38 @@ public sealed interface Answer {
     }
 
     record Event(Place place, String key, Bytes value) {}
+
+    /** Whether a call to a queue has had its effect. Only a new job has a place. */
+    record Effect(boolean accepted, Place place) implements Answer {
+        public static Answer of(final boolean isAccepted) {
+            return new Effect(isAccepted, null);
+        }
+    }
+
+    record Counts(JobCounts counts, List<QueueStore.Dead> dead) implements Answer {
+        @Override
+        public long contentBytes() {
+            return dead.stream()
+                    .mapToLong(job -> Item.FRAME_BYTES
+                            + 3L * (job.id().length() + job.error().length())
+                            + job.value().length())
+                    .sum();
+        }
+    }
+
+    /** The news for a consumer up to {@code last}: jobs, and the numbers of jobs that it has lost. */
+    record Jobs(long last, int slots, List<ClaimedJob> jobs, List<Long> lost) implements Answer {
+        @Override
+        public long contentBytes() {
+            return jobs.stream().mapToLong(ClaimedJob::bytes).sum();
+        }
+    }
+
+    record ClaimedJob(long number, String id, Bytes value, int attempt, long dueMs, long skipped, Place token) {
+        public long bytes() {
+            return 2L * Item.FRAME_BYTES + 3L * id.length() + value.length();
+        }
+    }
 
     /** An entry. It has a key only in the answer to a scan. */
     record Item(EncodedKey key, Bytes value, Place version) {

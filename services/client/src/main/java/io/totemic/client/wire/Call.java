@@ -10,6 +10,10 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.core.Bytes;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.core.Ending;
+import io.totemic.queue.core.NewJob;
+import io.totemic.queue.core.RetryPolicy;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import java.util.List;
@@ -36,7 +40,17 @@ import java.util.Objects;
     @JsonSubTypes.Type(value = Call.ReadEvents.class, name = "read-events"),
     @JsonSubTypes.Type(value = Call.LastPlace.class, name = "last-place"),
     @JsonSubTypes.Type(value = Call.WatchTopic.class, name = "watch-topic"),
-    @JsonSubTypes.Type(value = Call.DestroyTopic.class, name = "destroy-topic")
+    @JsonSubTypes.Type(value = Call.DestroyTopic.class, name = "destroy-topic"),
+    @JsonSubTypes.Type(value = Call.PutJob.class, name = "put-job"),
+    @JsonSubTypes.Type(value = Call.CancelJob.class, name = "cancel-job"),
+    @JsonSubTypes.Type(value = Call.RetryJob.class, name = "retry-job"),
+    @JsonSubTypes.Type(value = Call.CountJobs.class, name = "count-jobs"),
+    @JsonSubTypes.Type(value = Call.DestroyQueue.class, name = "destroy-queue"),
+    @JsonSubTypes.Type(value = Call.Consume.class, name = "consume"),
+    @JsonSubTypes.Type(value = Call.TakeJobs.class, name = "take-jobs"),
+    @JsonSubTypes.Type(value = Call.EndJob.class, name = "end-job"),
+    @JsonSubTypes.Type(value = Call.ExtendJob.class, name = "extend-job"),
+    @JsonSubTypes.Type(value = Call.StopConsumer.class, name = "stop-consumer")
 })
 public sealed interface Call {
     /** A call that needs a session. */
@@ -83,6 +97,25 @@ public sealed interface Call {
         default boolean mayChange() {
             return this instanceof Publish || this instanceof DestroyTopic;
         }
+    }
+
+    sealed interface ToQueue extends ToState {
+        String queue();
+
+        @Override
+        default StateName state() {
+            return StateName.Kind.QUEUE.named(queue());
+        }
+
+        @Override
+        default boolean mayChange() {
+            return !(this instanceof CountJobs);
+        }
+    }
+
+    /** A call about a consumer that {@link Consume} has added to the session. */
+    sealed interface ToConsumer extends InSession {
+        long consumer();
     }
 
     record OpenSession() implements Call {}
@@ -219,4 +252,93 @@ public sealed interface Call {
             return false;
         }
     }
+
+    record PutJob(
+            String queue,
+            boolean create,
+            Long timeoutMs,
+            String id,
+            Bytes value,
+            int delaySeconds,
+            Long atMs,
+            String schedule)
+            implements ToQueue {
+        public PutJob {
+            StateName.Kind.QUEUE.check(queue);
+            final var unused = new NewJob(id, value, delaySeconds, atMs, schedule);
+        }
+
+        public NewJob toJob() {
+            return new NewJob(id, value, delaySeconds, atMs, schedule);
+        }
+    }
+
+    record CancelJob(String queue, boolean create, Long timeoutMs, String id) implements ToQueue {
+        public CancelJob {
+            StateName.Kind.QUEUE.check(queue);
+            Limits.require(id != null, "id is missing");
+        }
+    }
+
+    record RetryJob(String queue, boolean create, Long timeoutMs, String id) implements ToQueue {
+        public RetryJob {
+            StateName.Kind.QUEUE.check(queue);
+            Limits.require(id != null, "id is missing");
+        }
+    }
+
+    record CountJobs(String queue, boolean create, Long timeoutMs, String deadAfter) implements ToQueue {
+        public CountJobs {
+            StateName.Kind.QUEUE.check(queue);
+        }
+    }
+
+    record DestroyQueue(String queue, Long timeoutMs) implements ToQueue {
+        public DestroyQueue {
+            StateName.Kind.QUEUE.check(queue);
+        }
+
+        @Override
+        public boolean create() {
+            return false;
+        }
+    }
+
+    /** Adds a consumer to the session, or changes its slots. */
+    record Consume(
+            String queue,
+            boolean create,
+            Long timeoutMs,
+            String session,
+            long consumer,
+            Integer slots,
+            RetryPolicy redelivery)
+            implements ToQueue {
+        public Consume {
+            StateName.Kind.QUEUE.check(queue);
+            Limits.require(session != null, "a consumer needs a session");
+            Limits.require(
+                    slots != null && slots >= 0 && slots <= QueueStore.SLOTS_MAX,
+                    "slots must be 0.." + QueueStore.SLOTS_MAX);
+            redelivery = Objects.requireNonNullElse(redelivery, RetryPolicy.DEFAULT);
+        }
+    }
+
+    /** Waits for the news after the {@code last} of an earlier answer. */
+    record TakeJobs(String session, long consumer, long after, Long waitMs) implements ToConsumer {}
+
+    record EndJob(String session, long consumer, long number, Ending ending, String error) implements ToConsumer {
+        public EndJob {
+            Limits.require(ending != null, "ending is missing");
+            error = NewJob.shortened(Objects.toString(error, ""));
+        }
+    }
+
+    record ExtendJob(String session, long consumer, long number, int seconds) implements ToConsumer {
+        public ExtendJob {
+            Limits.require(seconds >= 0, "seconds must not be negative");
+        }
+    }
+
+    record StopConsumer(String session, long consumer) implements ToConsumer {}
 }

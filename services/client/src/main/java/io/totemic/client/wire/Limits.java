@@ -28,6 +28,9 @@ public final class Limits {
     public static final int LOCKS_IN_SESSION_MAX = 1_024;
     public static final int WATCHES_IN_SESSION_MAX = 256;
 
+    /** Each has a connection of its own. */
+    public static final int CONSUMERS_IN_SESSION_MAX = 32;
+
     /** What the prefix of its group leaves of 128 bytes. */
     private static final int ELECTION_NAME_BYTES_MAX = 99;
 

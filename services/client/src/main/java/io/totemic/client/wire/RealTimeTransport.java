@@ -6,6 +6,7 @@ package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.DaemonThreads;
+import io.totemic.calls.HandlerThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -68,5 +69,10 @@ public abstract class RealTimeTransport implements Transport {
     @Override
     public final Executor callbacks() {
         return callbacks;
+    }
+
+    @Override
+    public final Executor handlers() {
+        return HandlerThreads.POOL;
     }
 }

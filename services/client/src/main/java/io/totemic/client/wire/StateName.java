@@ -13,6 +13,7 @@ public record StateName(Kind kind, String name) {
 
     public enum Kind {
         MAP("map"),
+        QUEUE("queue"),
         TOPIC("topic");
 
         private final String noun;

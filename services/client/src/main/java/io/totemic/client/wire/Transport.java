@@ -45,5 +45,10 @@ public interface Transport {
     /** The threads for code of the application, also after {@link #close}. */
     Executor callbacks();
 
+    /** Runs handlers of jobs, which may block for long. */
+    default Executor handlers() {
+        return callbacks();
+    }
+
     void close();
 }

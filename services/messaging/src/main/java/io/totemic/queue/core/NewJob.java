@@ -39,4 +39,9 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
                     "a repeated job needs an id, and a schedule of at most " + TEXT_MAX + " characters");
         }
     }
+
+    /** As much of an error as a job keeps. */
+    public static String shortened(final String error) {
+        return error.substring(0, Math.min(error.length(), TEXT_MAX));
+    }
 }

@@ -42,7 +42,7 @@ public sealed interface QueueCommand {
 
     record Settlement(JobClaim claim, Ending ending, String error) {
         public Settlement {
-            error = error.substring(0, Math.min(error.length(), NewJob.TEXT_MAX));
+            error = NewJob.shortened(error);
         }
     }
 

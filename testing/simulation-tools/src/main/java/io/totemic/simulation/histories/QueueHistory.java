@@ -16,11 +16,13 @@ import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
+import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.WallClocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,8 +37,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Producers and consumers of a work queue, with a keeper, under the faults of a network or of power and disks. One node
- * has a wrong wall clock, and summer time begins meanwhile. {@link JobLedger} and {@link TimerLedger} have the checks.
+ * Producers and consumers of a work queue, on nodes and clients, beside a keeper, under the faults of a network or of
+ * power and disks. One node has a wrong wall clock, and summer time begins meanwhile. {@link JobLedger} and
+ * {@link TimerLedger} have the checks.
  */
 final class QueueHistory implements History {
 
@@ -103,6 +106,7 @@ final class QueueHistory implements History {
     private final JobLedger jobs = new JobLedger(mistakes::add);
     private final Map<String, TimerLedger> timers = new TreeMap<>();
     private final Map<String, User> users = new TreeMap<>();
+    private final List<SimulatedClient> clients = new ArrayList<>();
     private Variation variation;
     private int wrongClock;
     private boolean isProducing;
@@ -164,6 +168,36 @@ final class QueueHistory implements History {
             return id;
         });
         cluster.start().awaitOneRing().await(first().counts(), LAST);
+        startClient();
+        startClient();
+    }
+
+    private void startClient() {
+        final int size = cluster.all().size();
+        final int first = random.nextInt(size);
+        final SimulatedClient client = cluster.client(
+                IntStream.range(0, size).map(i -> 1 + (first + i) % size).toArray());
+        clients.add(client);
+        users.put("client " + users.size(), new User(client.totemic().queue(NAME, String.class), client::isRunning));
+    }
+
+    private void injectFault(final SimulatedClient client) {
+        count("faults: of clients");
+        switch (random.nextInt(6)) {
+            case 0 -> client.pause(Duration.ofMillis(random.nextInt(2 * PAUSE_MAX_MS)));
+            case 1 -> client.cutOff();
+            case 2 -> client.delay(Duration.ofMillis(random.nextInt(3_000)));
+            case 3 -> {
+                clients.remove(client);
+                if (client.isRunning() && random.nextBoolean()) {
+                    client.totemic().closeAsync();
+                } else {
+                    client.kill();
+                }
+                startClient();
+            }
+            default -> client.heal();
+        }
     }
 
     private WorkQueue<String> first() {
@@ -191,6 +225,7 @@ final class QueueHistory implements History {
             faults.inject(FAULTS, () -> cluster.runFor(CALM));
             counts.putAll(faults.counts());
         }
+        clients.forEach(SimulatedClient::heal);
         isFaulty = false;
         isProducing = false;
     }
@@ -214,6 +249,8 @@ final class QueueHistory implements History {
                     jobs.onIdTaken(id);
                 }
             });
+        } else if (lot == 12 && isFaulty) {
+            injectFault(clients.get(random.nextInt(clients.size())));
         } else if (lot == 10) {
             skewClock();
         } else if (lot == 11 && isFaulty && !user.queue.isClosed()) {

@@ -19,6 +19,7 @@ import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
 import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import java.io.IOException;
@@ -144,6 +145,36 @@ final class SimulatedQueueTest {
         final Job<String> again = awaitDelivery(2, Duration.ofSeconds(25));
         assertThat(again.attempt()).isEqualTo(cluster.seed() % 3 == 0 ? 2 : 1);
         assertThat(again.token()).isGreaterThan(delivered.get(0).token());
+    }
+
+    @SimulatedTest(seeds = 4)
+    void shouldCountTheLossOfAClientButNoPlannedEnd(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(3, 1);
+        final var unused = occupy(client.totemic().queue("it", String.class));
+        second.consume(1, delivered::add);
+
+        switch ((int) (cluster.seed() % 4)) {
+            case 0 -> client.kill();
+            case 1 -> cluster.kill(3);
+            case 2 -> cluster.leave(3);
+            default -> client.totemic().closeAsync();
+        }
+
+        assertThat(awaitDelivery(2, Duration.ofSeconds(15)).attempt()).isEqualTo(cluster.seed() % 4 < 2 ? 2 : 1);
+    }
+
+    @SimulatedTest(seeds = 2)
+    void shouldBeCreatedByAClientOfKeepersThatGoesOnAtAnotherNode(final SimulatedCluster given) {
+        cluster = given.keepOn(1, 2, 3).start().awaitOneRing();
+        final WorkQueue<String> queue = cluster.client().totemic().queue("it", String.class);
+        queue.consume(1, delivered::add);
+        await(queue.repeat("beat", "a", Schedule.every(Duration.ofSeconds(1))));
+        await(awaitDelivery(1, A_WHILE).whenAcknowledged());
+
+        cluster.kill(1);
+
+        await(awaitDelivery(3, Duration.ofSeconds(10)).whenAcknowledged());
     }
 
     @SimulatedTest(seeds = 1)

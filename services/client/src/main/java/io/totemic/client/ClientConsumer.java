@@ -1,0 +1,275 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Transport;
+import io.totemic.map.MapStore;
+import io.totemic.map.Reason;
+import io.totemic.queue.Delivery;
+import io.totemic.queue.core.Ending;
+import io.totemic.queue.core.JobClaim;
+import io.totemic.queue.core.RetryPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * One consumer of a client. It is enrolled with each new session, and loses its jobs with the old one. Handlers of lost
+ * jobs keep their slots until they end. Part of the loop.
+ */
+final class ClientConsumer {
+
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
+
+    final CompletableFuture<Void> over = new CompletableFuture<>();
+
+    private final StateCalls calls;
+    private final Loop loop;
+    private final LongSupplier numbers;
+    private final int slots;
+    private final RetryPolicy policy;
+    private final Consumer<Delivery> receiver;
+
+    /** Null while there is none. */
+    private Enrolment enrolment;
+
+    private int handlers;
+    private boolean isPausing;
+    private boolean hasWarned;
+    private boolean isClosed;
+
+    ClientConsumer(
+            final StateCalls calls,
+            final LongSupplier numbers,
+            final int slots,
+            final RetryPolicy policy,
+            final Consumer<Delivery> receiver) {
+        this.calls = calls;
+        this.numbers = numbers;
+        this.slots = slots;
+        this.policy = policy;
+        this.receiver = receiver;
+        loop = calls.loop;
+    }
+
+    void review() {
+        final Session session = calls.attachment.session();
+        if (enrolment != null && !enrolment.session.equals(session)) {
+            leave();
+        }
+        if (isClosed && (enrolment == null || enrolment.verdicts.isEmpty())) {
+            stop();
+            return;
+        }
+        if (enrolment == null && session != null && !isPausing) {
+            enrolment = new Enrolment(session);
+        }
+        if (enrolment != null) {
+            enrolment.offer(isClosed ? 0 : slots - handlers + enrolment.running);
+            enrolment.lane.send();
+        }
+    }
+
+    /** Takes no more jobs, and stops when the handlers have ended. */
+    void close() {
+        isClosed = true;
+        review();
+    }
+
+    /** Gives all jobs back now. */
+    void stop() {
+        if (enrolment != null) {
+            leave();
+        }
+        over.complete(null);
+    }
+
+    private void leave() {
+        final Enrolment left = enrolment;
+        enrolment = null;
+        left.end();
+    }
+
+    private void onRefused(final String why) {
+        if (!hasWarned) {
+            Loop.LOG.warn("A consumer of {} is waiting: {}", calls.state, why);
+        }
+        hasWarned = true;
+        leave();
+        isPausing = true;
+        loop.after(RETRY_AFTER, () -> {
+            isPausing = false;
+            review();
+        });
+    }
+
+    /** This consumer as one session knows it. */
+    private final class Enrolment {
+        private final Session session;
+        private final long number = numbers.getAsLong();
+        private final Lane lane = new Lane(loop, calls.attachment);
+        private final Map<Long, CompletableFuture<Boolean>> verdicts = new TreeMap<>();
+        private Exchange taking;
+        private long after;
+        private int running;
+        private int offered = -1;
+        private boolean isOffering;
+
+        Enrolment(final Session session) {
+            this.session = session;
+        }
+
+        private boolean isCurrent() {
+            return equals(enrolment);
+        }
+
+        /** The slots bound these calls. If one fails, the node and the client may disagree, so the enrolment ends. */
+        private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
+            final var terms = new MapStore.Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
+            final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
+                    .thenAcceptAsync(
+                            result -> {
+                                if (!isCurrent()) {
+                                    return;
+                                }
+                                if (result.answer() instanceof Answer.NotDone notDone
+                                        && notDone.reason() != Reason.UNKNOWN) {
+                                    onRefused(notDone.explanation());
+                                } else {
+                                    onAnswer.accept(result.answer());
+                                }
+                                review();
+                            },
+                            loop::run);
+        }
+
+        void offer(final int wanted) {
+            if (isOffering || wanted == offered) {
+                return;
+            }
+            isOffering = true;
+            call(
+                    (now, ms) -> new Call.Consume(
+                            calls.state.name(), calls.mayCreate(), ms, session.id, number, wanted, policy),
+                    answer -> {
+                        calls.onExists();
+                        isOffering = false;
+                        hasWarned = false;
+                        offered = wanted;
+                        if (taking == null) {
+                            take();
+                        }
+                    });
+        }
+
+        /** The node holds the answer back until it has news. */
+        private void take() {
+            if (isCurrent()) {
+                taking = new Exchange(
+                        loop,
+                        session.server,
+                        List.of(new Call.TakeJobs(session.id, number, after, null)),
+                        Limits.WAIT_MAX.plus(Attachment.GRACE),
+                        this::onTaken);
+            }
+        }
+
+        private void onTaken(final Transport.Response response) {
+            if (!isCurrent()) {
+                return;
+            }
+            final Answer answer = response instanceof Transport.Answered answered
+                    ? answered.answers().get(0)
+                    : null;
+            if (answer instanceof Answer.Jobs news) {
+                after = news.last();
+                // An old offer may have overtaken the last one.
+                offered = news.slots();
+                news.jobs().forEach(job -> verdicts.put(job.number(), new CompletableFuture<>()));
+                news.lost().stream()
+                        .map(verdicts::get)
+                        .filter(Objects::nonNull)
+                        .forEach(verdict -> verdict.complete(false));
+                news.jobs().forEach(this::start);
+                take();
+            } else if (answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.REFUSED) {
+                onRefused(notDone.explanation());
+            } else {
+                loop.after(Attachment.PAUSE, this::take);
+            }
+            review();
+        }
+
+        private void start(final Answer.ClaimedJob job) {
+            if (handlers >= slots) {
+                settle(job.number(), Ending.RETURNED, "");
+                return;
+            }
+            handlers++;
+            running++;
+            receiver.accept(new Delivery(
+                    new JobClaim(job.id(), job.token()),
+                    job.value(),
+                    job.attempt(),
+                    job.dueMs(),
+                    job::skipped,
+                    verdicts.get(job.number()),
+                    lineOf(job.number())));
+        }
+
+        private Delivery.Line lineOf(final long job) {
+            return new Delivery.Line() {
+                @Override
+                public void end(final JobClaim claim, final Ending ending, final String error) {
+                    loop.run(() -> {
+                        handlers--;
+                        running--;
+                        settle(job, ending, error);
+                        review();
+                    });
+                }
+
+                @Override
+                public CompletionStage<Boolean> extend(final JobClaim claim, final int seconds) {
+                    return calls.callBack(
+                            lane,
+                            Lane.Kind.REPEATABLE,
+                            0,
+                            (now, ms) -> new Call.ExtendJob(session.id, number, job, seconds),
+                            ClientQueue::isAccepted);
+                }
+            };
+        }
+
+        private void settle(final long job, final Ending ending, final String error) {
+            call((now, ms) -> new Call.EndJob(session.id, number, job, ending, error), answer -> {
+                final CompletableFuture<Boolean> verdict = verdicts.remove(job);
+                if (ending == Ending.DONE) {
+                    verdict.complete(ClientQueue.isAccepted(answer));
+                }
+            });
+        }
+
+        void end() {
+            lane.abort("the consumer has lost its jobs");
+            verdicts.values().forEach(verdict -> verdict.complete(false));
+            if (taking != null) {
+                taking.giveUp("the consumer has stopped");
+            }
+            // Otherwise the jobs would wait for the end of the session, which waits for the holders of locks.
+            session.send(List.of(new Call.StopConsumer(session.id, number)), Attachment.GRACE, response -> {});
+        }
+    }
+}

@@ -1,0 +1,150 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.map.Subscription;
+import io.totemic.queue.Delivery;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.core.NewJob;
+import io.totemic.queue.core.RetryPolicy;
+import io.totemic.replicated.Place;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Turns the calls to one queue into those of the protocol. Safe from any thread. */
+final class ClientQueue implements QueueStore {
+
+    /** What a page of dead jobs counts in a batch, which bounds the pages in one response. */
+    private static final int PAGE_BYTES = 128 * 1024;
+
+    /** What the consumers of all queues of a client share. */
+    record Shared(Semaphore room, AtomicLong lastNumber) {
+        Shared() {
+            this(new Semaphore(Limits.CONSUMERS_IN_SESSION_MAX), new AtomicLong());
+        }
+    }
+
+    private final StateCalls calls;
+    private final Shared shared;
+    private final String name;
+    private final Lane lane;
+    private final List<ClientConsumer> consumers = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> consumersOver = new CompletableFuture<>();
+
+    ClientQueue(final StateCalls calls, final Shared shared) {
+        this.calls = calls;
+        this.shared = shared;
+        name = calls.state.name();
+        lane = calls.newLane();
+        calls.liveInSession(() -> consumers.forEach(ClientConsumer::review), consumersOver);
+        calls.onClosed(() -> calls.loop.run(this::drain));
+    }
+
+    private void drain() {
+        consumers.forEach(ClientConsumer::close);
+        calls.loop.after(CLOSED_WITHIN, () -> consumers.forEach(ClientConsumer::stop));
+        final var unused = CompletableFuture.allOf(
+                        consumers.stream().map(consumer -> consumer.over).toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> consumersOver.complete(null));
+    }
+
+    @Override
+    public CompletionStage<Optional<Place>> put(final NewJob job) {
+        return calls.callBack(
+                lane,
+                Lane.Kind.WRITE,
+                job.value().length(),
+                (session, ms) -> new Call.PutJob(
+                        name, calls.mayCreate(), ms, job.id(), job.value(), job.delayS(), job.atMs(), job.schedule()),
+                answer -> Optional.ofNullable(((Answer.Effect) answer).place()));
+    }
+
+    @Override
+    public CompletionStage<Boolean> cancel(final String id) {
+        return calls.callBack(
+                lane,
+                Lane.Kind.WRITE,
+                id.length(),
+                (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, id),
+                ClientQueue::isAccepted);
+    }
+
+    @Override
+    public CompletionStage<Boolean> retry(final String id) {
+        return calls.callBack(
+                lane,
+                Lane.Kind.WRITE,
+                id.length(),
+                (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, id),
+                ClientQueue::isAccepted);
+    }
+
+    static boolean isAccepted(final Answer answer) {
+        return answer instanceof Answer.Effect effect && effect.accepted();
+    }
+
+    @Override
+    public CompletionStage<Survey> survey(final String deadAfter) {
+        return calls.callBack(
+                lane,
+                Lane.Kind.REPEATABLE,
+                deadAfter == null ? 0 : PAGE_BYTES,
+                (session, ms) -> new Call.CountJobs(name, calls.mayCreate(), ms, deadAfter),
+                answer -> {
+                    final Answer.Counts found = (Answer.Counts) answer;
+                    return new Survey(found.counts(), found.dead());
+                });
+    }
+
+    @Override
+    public Subscription consume(final int slots, final RetryPolicy policy, final Consumer<Delivery> receiver) {
+        if (!shared.room.tryAcquire()) {
+            throw new IllegalStateException("a client can have at most " + Limits.CONSUMERS_IN_SESSION_MAX
+                    + " consumers: use fewer, with more slots");
+        }
+        final ClientConsumer consumer =
+                new ClientConsumer(calls, shared.lastNumber::incrementAndGet, slots, policy, receiver);
+        final var unused = consumer.over.thenRun(() -> {
+            consumers.remove(consumer);
+            shared.room.release();
+        });
+        calls.loop.run(() -> {
+            consumers.add(consumer);
+            if (isClosed()) {
+                consumer.close();
+            } else {
+                consumer.review();
+            }
+        });
+        return () -> calls.loop.run(consumer::close);
+    }
+
+    @Override
+    public CompletionStage<?> destroy() {
+        return calls.callBack(lane, Lane.Kind.WRITE, 0, (session, ms) -> new Call.DestroyQueue(name, ms), done -> {
+            close();
+            return null;
+        });
+    }
+
+    @Override
+    public boolean isClosed() {
+        return calls.isClosed();
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}
