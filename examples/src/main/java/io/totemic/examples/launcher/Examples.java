@@ -10,6 +10,7 @@ import io.totemic.examples.counter.CounterNode;
 import io.totemic.examples.daily.DailyJobNode;
 import io.totemic.examples.idempotency.PaymentsNode;
 import io.totemic.examples.leader.LeaderNode;
+import io.totemic.examples.mails.MailsNode;
 import io.totemic.examples.orders.OrderBookNode;
 import io.totemic.examples.ratelimit.RateLimitNode;
 import io.totemic.examples.roles.ImportNode;
@@ -37,6 +38,7 @@ public final class Examples {
             Map.entry("daily", DailyJobNode::main),
             Map.entry("idempotency", PaymentsNode::main),
             Map.entry("leader", LeaderNode::main),
+            Map.entry("mails", MailsNode::main),
             Map.entry("orders", OrderBookNode::main),
             Map.entry("ratelimit", RateLimitNode::main),
             Map.entry("roles", ImportNode::main),

@@ -191,6 +191,8 @@ final class ContractTest {
                             PublicService.QUORUM,
                             PublicService.MAP_WRITE,
                             PublicService.MAP_UPDATE,
+                            PublicService.QUEUE_PUT,
+                            PublicService.QUEUE_HANDLER,
                             PublicService.TOPIC_PUBLISH,
                             PublicService.TOPIC_LISTENER,
                             PublicService.LOCKS,
@@ -222,7 +224,7 @@ final class ContractTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SINGLETON", "ELECTION", "ROLE_STANDBY", "ROLE_ACTIVE"})
+    @EnumSource(names = {"SINGLETON", "ELECTION", "ROLE_STANDBY", "ROLE_ACTIVE", "QUEUE_HANDLER"})
     void shouldLeaveOnlyWhenTheHolderHasFinishedItsStep(final PublicService service) throws Exception {
         start("");
         block(service.open(node, closing));

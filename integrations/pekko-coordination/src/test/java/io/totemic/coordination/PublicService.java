@@ -22,6 +22,9 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.members.Members;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.SendOptions;
+import io.totemic.queue.QueueSettings;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -117,6 +121,38 @@ enum PublicService {
             });
         }
     },
+    QUEUE_PUT {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final WorkQueue<Long> queue = ReplicatedQueue.open(node, "filled", QueueSettings.of(Long.class));
+            closing.add(queue::close);
+            return code -> queue.put(1L).thenRun(code);
+        }
+    },
+
+    QUEUE_HANDLER {
+        @Override
+        Use open(final Totemic node, final List<Runnable> closing) {
+            final WorkQueue<String> queue = ReplicatedQueue.open(node, "handled", QueueSettings.of(String.class));
+            final Map<String, Runnable> handlers = new ConcurrentHashMap<>();
+            queue.consume(5, job -> handlers.get(job.value()).run());
+            closing.add(queue::close);
+            return code -> {
+                final CompletableFuture<Done> called = new CompletableFuture<>();
+                final CompletionStage<Void> used = called.thenRun(code);
+                final String name = freshName();
+                handlers.put(name, () -> {
+                    called.complete(Done.getInstance());
+                    used.toCompletableFuture().join();
+                });
+                // A job outlives the queue on this node, so only its put must end.
+                closing.add(() -> called.cancel(false));
+                node.whenTerminated().thenRun(() -> called.cancel(false));
+                return queue.put(name).thenCompose(place -> used);
+            };
+        }
+    },
+
     TOPIC_PUBLISH {
         @Override
         Use open(final Totemic node, final List<Runnable> closing) {

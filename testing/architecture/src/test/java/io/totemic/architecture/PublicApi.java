@@ -61,6 +61,7 @@ final class PublicApi {
             "io.totemic.spring",
             "io.totemic.stream",
             "io.totemic.supervision",
+            "io.totemic.queue",
             "io.totemic.topic",
             "io.totemic.trace");
 

@@ -14,6 +14,7 @@ import io.totemic.lock.TableTargets;
 import io.totemic.map.MapTargets;
 import io.totemic.membership.RingIdFileTarget;
 import io.totemic.protocol.crypto.CipherSuite;
+import io.totemic.queue.QueueTarget;
 import io.totemic.quorum.core.TallyTarget;
 import io.totemic.replicated.BackupTarget;
 import io.totemic.replicated.core.ReplicaTarget;
@@ -66,6 +67,7 @@ public final class FuzzTargets {
         targets.put("map-state", MapTargets::states);
         targets.put("map-numbered", MapTargets::numberedCommands);
         targets.put("map-sessions", MapTargets::sessions);
+        targets.put("queue", QueueTarget::new);
         targets.put("topic-command", TopicTargets::commands);
         targets.put("topic-result", TopicTargets::results);
         targets.put("topic-state", TopicTargets::states);

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** A queue in virtual time. Nodes 1 and 2 are applications, and node 3 is a keeper. */
@@ -251,12 +252,25 @@ final class SimulatedQueueTest {
         assertThat(failureOf(second.put("a"))).contains("REFUSED");
         assertThat(failureOf(open(2, TEXTS.withLimitBytes(100)).put("a"))).contains("FULL", "withLimitBytes");
 
-        cluster.totemic(3).services().budget().limitTo(400_000);
-        cluster.runFor(Duration.ofSeconds(3));
-        assertThat(failureOf(first.put("x".repeat(500_000)))).contains("FULL", "budget");
-
         cluster.kill(2, 3).runFor(Duration.ofSeconds(10));
         assertThat(failureOf(first.put("a"))).contains("NOT_QUORATE");
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldStayWithinTheSmallestBudgetAndDrainWhileItIsFull(final SimulatedCluster given) {
+        given.start().totemic(3).services().budget().limitTo(4_000_000);
+        start(given);
+        final String large = "x".repeat(200_000);
+
+        assertThat(Stream.generate(() -> failureOf(first.put(large))).limit(20).toList())
+                .startsWith("null")
+                .last()
+                .asString()
+                .contains("FULL", "budget");
+
+        second.consume(1, job -> {});
+        cluster.runFor(Duration.ofSeconds(3));
+        await(first.put(large));
     }
 
     @SimulatedTest(seeds = 1)

@@ -10,6 +10,10 @@ import io.totemic.daemon.LoneNode;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
+import io.totemic.queue.Due;
+import io.totemic.queue.Job;
+import io.totemic.queue.JobCounts;
+import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
@@ -18,7 +22,9 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("full")
 @Timeout(120)
-final class TopicBackupTest {
+final class MessagingBackupTest {
     @TempDir
     Path directory;
 
@@ -45,19 +51,49 @@ final class TopicBackupTest {
             backUp(node, backup);
             lost = publish(topic, "lost");
         }
-        DataCommandTest.run(0, "restore " + backup + " " + directory.resolve("state") + " --node-id 5");
-
-        try (EmbeddedNode node = EmbeddedNode.builder("other")
-                .peer(5, "127.0.0.1")
-                .port(LoneNode.freeUdpPort())
-                .unencrypted()
-                .stateDirectory(directory.resolve("state"))
-                .start()) {
+        try (EmbeddedNode node = restore(backup)) {
             final Topic<String> topic = node.topic("alerts", String.class);
             assertThat(publish(topic, "new")).isGreaterThan(lost);
             assertTold(topic, From.oldest(), "saved", "gap", "new");
             assertTold(topic, From.after(lost), "gap", "new");
         }
+    }
+
+    @Test
+    void shouldRestoreAClaimedJobWithAGreaterToken() throws Exception {
+        final Path backup = directory.resolve("backup");
+        final BlockingQueue<Job<String>> delivered = new LinkedBlockingQueue<>();
+        final CompletableFuture<Void> end = new CompletableFuture<>();
+        final Place token;
+        try (EmbeddedNode node = EmbeddedNode.startAlone()) {
+            final WorkQueue<String> queue = node.queue("mails", String.class);
+            queue.put("later", Due.after(Duration.ofDays(1)));
+            queue.put("now");
+            queue.consumeAsync(1, job -> {
+                delivered.add(job);
+                return end;
+            });
+            token = delivered.take().token();
+            backUp(node, backup);
+            end.complete(null);
+        }
+
+        try (EmbeddedNode node = restore(backup)) {
+            final WorkQueue<String> queue = node.queue("mails", String.class);
+            assertThat(queue.counts().toCompletableFuture().get()).isEqualTo(new JobCounts(1, 1, 0, 0));
+            queue.consume(1, delivered::add);
+            assertThat(delivered.take().token()).isGreaterThan(token);
+        }
+    }
+
+    private EmbeddedNode restore(final Path backup) throws Exception {
+        DataCommandTest.run(0, "restore " + backup + " " + directory.resolve("state") + " --node-id 5");
+        return EmbeddedNode.builder("other")
+                .peer(5, "127.0.0.1")
+                .port(LoneNode.freeUdpPort())
+                .unencrypted()
+                .stateDirectory(directory.resolve("state"))
+                .start();
     }
 
     private void backUp(final EmbeddedNode node, final Path backup) throws IOException {
