@@ -19,7 +19,11 @@ abstract class CrowdScenario extends LargeStateScenario {
     private static final double RATIO_MAX = 2;
 
     /** The cost of one operation, in microseconds. */
-    record Cost(double elapsed, double processor) {}
+    record Cost(double elapsed, double processor) {
+        Cost sharedBy(final int parts) {
+            return new Cost(elapsed / parts, processor / parts);
+        }
+    }
 
     /** What is measured. It is told the number of its run, and may wait for the cluster. */
     interface Operation {
@@ -52,15 +56,22 @@ abstract class CrowdScenario extends LargeStateScenario {
 
     /** Reports the medians of all rounds, and claims their ratios. */
     final void compareRounds(final Wording wording) {
-        compare("elapsed time", Cost::elapsed, wording);
-        compare("processor time of all nodes", Cost::processor, wording);
+        compareRounds(wording, MANY);
     }
 
-    private void compare(final String what, final ToDoubleFunction<Cost> part, final Wording wording) {
+    /** The same for a large crowd of this size. Later rounds begin another comparison. */
+    final void compareRounds(final Wording wording, final int size) {
+        compare("elapsed time", Cost::elapsed, wording, size);
+        compare("processor time of all nodes", Cost::processor, wording, size);
+        few.clear();
+        many.clear();
+    }
+
+    private void compare(final String what, final ToDoubleFunction<Cost> part, final Wording wording, final int size) {
         final double withFew = Median.of(few, part).middle();
         final double withMany = Median.of(many, part).middle();
         report().row(
-                        "    %s of a %s, the median of %d rounds: %.0f us %s %d %s, %.0f us %s %,d",
+                        "    %s of a %s, the median of %d rounds: %.1f us %s %d %s, %.1f us %s %,d",
                         what,
                         wording.operation,
                         few.size(),
@@ -70,7 +81,7 @@ abstract class CrowdScenario extends LargeStateScenario {
                         wording.crowd,
                         withMany,
                         wording.preposition,
-                        MANY);
+                        size);
         report().claim(withMany <= RATIO_MAX * withFew, "the ratio is at most 2: %.2f", withMany / withFew);
     }
 }

@@ -94,13 +94,13 @@ abstract class LargeStateScenario extends Scenario {
         final AtomicReference<Throwable> failed = new AtomicReference<>();
         final long beganNs = System.nanoTime();
         for (int i = 0; i < calls && failed.get() == null; i++) {
-            room.acquire();
+            ScenarioFailure.unless(room.tryAcquire(CHANGE_LIMIT_S, TimeUnit.SECONDS), "no call is answered");
             call.apply(i).whenComplete((result, failure) -> {
                 failed.compareAndSet(null, failure);
                 room.release();
             });
         }
-        room.acquire(IN_FLIGHT);
+        ScenarioFailure.unless(room.tryAcquire(IN_FLIGHT, CHANGE_LIMIT_S, TimeUnit.SECONDS), "a call is not answered");
         ScenarioFailure.unless(failed.get() == null, "a call has failed: " + failed.get());
         return calls * 1e9 / (System.nanoTime() - beganNs);
     }

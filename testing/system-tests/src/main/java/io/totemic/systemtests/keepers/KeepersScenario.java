@@ -4,14 +4,12 @@
  */
 package io.totemic.systemtests.keepers;
 
+import io.totemic.systemtests.harness.Cables;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Hosts;
-import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Scenario;
-import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
-import java.net.NetworkInterface;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,7 +49,7 @@ public final class KeepersScenario extends Scenario {
 
     @Override
     protected void run() throws IOException, InterruptedException {
-        try (Hosts hosts = hosts();
+        try (Hosts hosts = Cables.hosts("totemic-keepers", ALL.size(), isOnLoopback);
                 KeptSite started = new KeptSite(hosts, isKept)) {
             site = started;
             ALL.forEach(site::startNode);
@@ -71,18 +69,6 @@ public final class KeepersScenario extends Scenario {
             claimNothingLostOn(1);
             returnStale();
         }
-    }
-
-    private Hosts hosts() throws IOException {
-        if (isOnLoopback) {
-            ScenarioFailure.unless(
-                    NetworkInterface.networkInterfaces()
-                            .allMatch(each -> each.getName().equals("lo")),
-                    "--loopback would change the firewall of this host: run it under unshare --net, with lo up");
-            return Hosts.LOOPBACK;
-        }
-        Namespaces.requirePossible();
-        return new Namespaces("totemic-keepers", ALL.size());
     }
 
     private void settle(final List<Integer> nodes) throws InterruptedException {

@@ -4,11 +4,11 @@
  */
 package io.totemic.systemtests.keepers;
 
+import io.totemic.systemtests.harness.Cables;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
 import io.totemic.systemtests.harness.Hosts;
-import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
@@ -64,15 +64,7 @@ final class KeptSite extends Cluster {
 
     /** Drops all packets between this node and the others, or ends that. */
     void setCut(final int node, final boolean isCut) throws InterruptedException {
-        if (hosts instanceof Namespaces spaces) {
-            spaces.setCut(0, node, Namespaces.Cut.SILENT, isCut);
-            return;
-        }
-        for (final String match : List.of("-s # ! -d #", "-d # ! -s #")) {
-            final String command = "iptables " + (isCut ? "-A" : "-D") + " INPUT "
-                    + match.replace("#", hosts.address(node)) + " -j DROP";
-            ScenarioFailure.unless(Commands.status(List.of(command.split(" "))) == 0, command + " failed");
-        }
+        Cables.setCut(hosts, node, isCut);
     }
 
     /** Waits until the map serves on these nodes, all on one ring. */
