@@ -54,6 +54,7 @@ public final class Bench implements CommandProvider {
                         new LatencyCommand(),
                         new LocksCommand(),
                         new MapCommand(),
+                        new MessagingCommand(),
                         new MicroCommand(),
                         new CipherCommand(),
                         new RotationCommand(),

@@ -19,6 +19,8 @@ import io.totemic.systemtests.outages.SteadyScenario;
 import io.totemic.systemtests.people.BackupScenario;
 import io.totemic.systemtests.people.PeopleScenario;
 import io.totemic.systemtests.people.StateUpgradeScenario;
+import io.totemic.systemtests.queues.QueueWorkerCommand;
+import io.totemic.systemtests.queues.QueuesScenario;
 import io.totemic.systemtests.roles.RolesScenario;
 import io.totemic.systemtests.sick.ClockStepScenario;
 import io.totemic.systemtests.sick.DisksScenario;
@@ -67,6 +69,7 @@ import picocli.CommandLine.Command;
             OutagesScenario.class,
             PauseScenario.class,
             PeopleScenario.class,
+            QueuesScenario.class,
             QuorumScenario.class,
             RekeyingScenario.class,
             ReloadScenario.class,
@@ -85,6 +88,7 @@ import picocli.CommandLine.Command;
             MemberCommand.class,
             MapMemberCommand.class,
             OutageMemberCommand.class,
+            QueueWorkerCommand.class,
             CountingMemberCommand.class
         })
 public final class SystemTests implements Runnable {

@@ -89,7 +89,8 @@ final class SlowScenariosTest {
             strings = {
                 "blackout --rounds 10",
                 "disks",
-                "outages --columns SILENCE --repeats 2 --faults LATE_LINK,LOST_DATA,HUNG_DISK,FULL_DISK"
+                "outages --columns SILENCE --repeats 2 --faults LATE_LINK,LOST_DATA,HUNG_DISK,FULL_DISK",
+                "queues"
             })
     void shouldKeepItsClaimsOnLoopDevices(final String command) throws Exception {
         assumeTrue(LoopDisk.isPossible(), "needs root, and loop devices");
