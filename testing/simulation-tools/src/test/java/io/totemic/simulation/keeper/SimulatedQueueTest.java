@@ -258,7 +258,10 @@ final class SimulatedQueueTest {
 
     @SimulatedTest(seeds = 1)
     void shouldStayWithinTheSmallestBudgetAndDrainWhileItIsFull(final SimulatedCluster given) {
-        given.start().totemic(3).services().budget().limitTo(4_000_000);
+        given.start().all().forEach(node -> given.totemic(node.value())
+                .services()
+                .budget()
+                .limitTo(node.value() == 3 ? 4_000_000 : 64_000_000));
         start(given);
         final String large = "x".repeat(200_000);
 
