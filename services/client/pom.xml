@@ -10,7 +10,7 @@
   </parent>
   <artifactId>totemic-client</artifactId>
   <name>Totemic client</name>
-  <description>Locks, elections and maps for programs that are not nodes.</description>
+  <description>Locks, elections, maps, queues and topics for programs that are not nodes.</description>
 
   <properties>
     <module.name>io.totemic.client</module.name>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>totemic-keeper</artifactId>
   <name>Totemic keeper</name>
-  <description>Holds a replica of every map and lock table of a cluster.</description>
+  <description>Holds a replica of every map, lock table, queue and topic of a cluster.</description>
 
   <properties>
     <module.name>io.totemic.keeper</module.name>

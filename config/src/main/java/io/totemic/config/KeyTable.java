@@ -178,7 +178,7 @@ final class KeyTable {
             idle_strategy | word | | waiting | waiting, yielding, backoff, parking, busy_spin | What the ring loop does while idle: waiting yields a few times, then sleeps until a frame arrives; busy_spin has the lowest latency and occupies one core for each node; parking uses the least CPU time.
             fencing | word | | none | none, external | Whether an external mechanism fences lost nodes, on which some quorum options rely. With external, leases, locks and singletons need only quorum; otherwise a majority.
             data_destination | word | | multi_destination | multi_destination, multicast | Whether a data frame is sent once to each node or once to a multicast group.
-            keep | word | | no | yes, no | Whether totemic node holds a replica of every map and lock table of its cluster. Has no effect on a node that is embedded in an application. Needs a quorum provider, unless there is only one node.
+            keep | word | | no | yes, no | Whether totemic node holds a replica of every map, lock table, queue and topic of its cluster. Has no effect on a node that is embedded in an application. Needs a quorum provider, unless there is only one node.
             aeron_dir | string | | | | Directory of the media driver; empty for a private one.
             corosync_clients | word | | auto | auto, yes, no | Whether programs that use Corosync's client libraries, such as Pacemaker, can connect on this host; with auto they can if the node runs as root. Only one process in a network namespace can serve them.
             """;

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * The replica of a queue or topic on this node, with the futures that maps have: they complete on a thread that may
- * block, and fail with {@link NotDoneException}. Safe from any thread.
+ * block, and fail with {@code NotDoneException}. Safe from any thread.
  */
 @InternalApi
 public final class OpenReplica<S, C, R> {
