@@ -67,6 +67,8 @@ public final class Planner {
 
     public void onOffer(final GroupMember sender, final Offer offer) {
         offers.put(sender, offer);
+        // Under external fencing both parts of a partition have had a table, and their places cannot be compared.
+        heard = Place.NONE;
         calmTicks = 0;
         isWholeDue = true;
     }

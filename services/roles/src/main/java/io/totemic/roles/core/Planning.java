@@ -140,7 +140,7 @@ final class Planning {
                 seating,
                 running::get,
                 node -> !seating.nodes.get(node).condition().isBackingOff(),
-                step -> prepared.get(step.seat()).contains(step.to()));
+                step -> orders.get(seating.seats.get(step.seat())).line().contains(seating.idOf(step.to())));
         return balancing.run().stream().map(step -> moveOf(step, orders)).toList();
     }
 

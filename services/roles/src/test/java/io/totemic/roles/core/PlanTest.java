@@ -229,7 +229,6 @@ final class PlanTest {
         final long beganNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         assertThat(world.settle(Integer.MAX_VALUE, () -> {})).isEqualTo(10_000 / 32);
         final long tookNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNs;
-        System.out.println("TOOK " + tookNs);
         assertThat(Duration.ofNanos(tookNs)).isLessThan(Duration.ofSeconds(5));
     }
 }

@@ -297,12 +297,19 @@ final class RolesTest {
         assertThat(loads(cluster, all)).containsExactly(3_334, 3_333, 3_333);
         cluster.kill(1).runFor(SOON);
         assertThat(loads(cluster, all)).containsExactly(5_000, 5_000);
-        cluster.start(1).runFor(Duration.ofSeconds(40));
-        assertThat(loads(cluster, all)).containsExactlyInAnyOrder(3_334, 3_333, 3_333);
-        assertThat(all.on(1).calls.stream()
-                        .filter(call -> call.startsWith("active"))
-                        .count())
-                .isEqualTo(3_333);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldGiveAJoinerItsShareWithFewCalls(final SimulatedCluster cluster) {
+        final ServicePerNode<Application> all =
+                cluster.openOnEach(node -> new Application(node, numbered(450), PAIR.withRebalanceDelay(SOON)));
+        cluster.start(1, 2).runFor(STARTED).start(3);
+        cluster.runFor(STARTED.multipliedBy(2));
+        assertThat(loads(cluster, all)).containsExactly(150, 150, 150);
+        assertThat(all.on(3).calls)
+                .hasSizeLessThan(2 * 450)
+                .filteredOn(call -> call.startsWith("active"))
+                .hasSize(150);
     }
 
     private static List<String> numbered(final int count) {
