@@ -8,7 +8,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.management.metrics.MetricSources;
 import io.totemic.management.metrics.MetricsText;
 import io.totemic.management.metrics.NodeMetrics;
+import io.totemic.management.status.StateCounts;
+import io.totemic.spi.NodeResources;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -55,7 +59,15 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 node.journal().host(),
                 snapshot.sickNodes(node.replicas()),
                 node.replicas().budget(),
-                node.replicas().resources().budget().states()));
+                node.replicas().resources().budget().states(),
+                countsOf(node.replicas().resources())));
+    }
+
+    private static Map<String, Map<String, Long>> countsOf(final NodeResources resources) {
+        return resources.registry().inspect().stream()
+                .collect(Collectors.toMap(
+                        replica -> replica.status().group(),
+                        replica -> StateCounts.of(replica, resources.openStates())));
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {

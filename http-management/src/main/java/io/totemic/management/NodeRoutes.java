@@ -103,6 +103,12 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/locks", budget.inTurn(state.locks()));
         add("/cluster/leaders", state.leaders());
         add("/cluster/entries", budget.inTurn(state.entries()));
+        add("/cluster/roles", budget.inTurn(state.roles()));
+        add("/cluster/jobs", budget.inTurn(state.jobs()));
+        add("/cluster/dead-jobs", budget.inTurn(state.deadJobs()));
+        add("/cluster/retry-job", state.change(JobChanges.Change.RETRY));
+        add("/cluster/cancel-job", state.change(JobChanges.Change.CANCEL));
+        add("/cluster/topic-events", budget.inTurn(state.events()));
         add("/cluster/backup", budget.download(state.backup()));
         add("/cluster/recovery", state.recovery());
         add("/metrics", shared.of(metrics.routes()));

@@ -7,8 +7,10 @@ package io.totemic.management;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.Replicas;
 import io.totemic.budget.StateUse;
+import io.totemic.calls.OpenStates;
 import io.totemic.inspection.Content;
 import io.totemic.management.Paging.PageView;
+import io.totemic.management.status.StateCounts;
 import io.totemic.management.status.StateKind;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.protocol.NodeId;
@@ -16,11 +18,12 @@ import io.totemic.spi.ReplicaRegistry.Inspection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The replicas, locks, leaders and entries that one node has at one moment. Needs no quorum. */
+/** The replicas, locks, leaders, roles, entries, jobs and events that one node has at one moment. Needs no quorum. */
 final class StateLists {
 
     private static final int TEXT_MAX_CHARACTERS = 4096;
@@ -40,7 +43,8 @@ final class StateLists {
             Long usedBytes,
             Long limitBytes,
             long refusals,
-            boolean hasOnlyKeepers) {}
+            boolean hasOnlyKeepers,
+            Map<String, Long> counts) {}
 
     record LockView(
             String table,
@@ -71,6 +75,26 @@ final class StateLists {
             Long owner,
             boolean isCurrent) {}
 
+    record RoleView(String name, String workload, List<Long> active, List<Long> standby, boolean isCurrent) {
+        private String position() {
+            return name + SEPARATOR + workload;
+        }
+    }
+
+    record JobView(
+            String id,
+            String state,
+            String value,
+            int valueBytes,
+            int attempts,
+            long dueMs,
+            String error,
+            String schedule,
+            Long holder,
+            boolean isCurrent) {}
+
+    record TopicEventView(String place, String key, String value, int valueBytes, boolean isCurrent) {}
+
     private record TableLock(Inspection table, Content.QueuedLock lock) {
         String position() {
             return groupOf(table) + SEPARATOR + lock.key();
@@ -91,10 +115,12 @@ final class StateLists {
 
     private final List<Inspection> all;
     private final boolean isKeeper;
+    private final OpenStates open;
     private final Map<String, StateUse> uses;
 
     StateLists(final Replicas replicas) {
         all = replicas.resources().registry().inspect();
+        open = replicas.resources().openStates();
         isKeeper = replicas.resources().registry().keeping().isKeeper();
         uses = replicas.resources().budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
@@ -107,7 +133,15 @@ final class StateLists {
     /** The replicas that {@link #leaders} does not list. */
     PageView<ReplicaView> withoutLeaders(final Paging paging) {
         return paging.page(
-                from -> from(from, StateKind.MAP, StateKind.LOCKS, StateKind.LOCK, StateKind.MACHINE),
+                from -> from(
+                        from,
+                        StateKind.MAP,
+                        StateKind.QUEUE,
+                        StateKind.TOPIC,
+                        StateKind.ROLES,
+                        StateKind.LOCKS,
+                        StateKind.LOCK,
+                        StateKind.MACHINE),
                 StateLists::groupOf,
                 this::replicaView);
     }
@@ -136,12 +170,56 @@ final class StateLists {
 
     /** Empty if no such map is open. Calls the codecs of the application. */
     Optional<PageView<EntryView>> entries(final String name, final Paging paging) {
-        return find(StateKind.MAP.groupOf(name))
-                .or(() -> find(name))
+        return find(StateKind.MAP, name)
                 .flatMap(map -> map.content() instanceof Content.Entries entries
                         ? Optional.of(
                                 paging.page(entries.from(), Content.MapEntry::position, entry -> entryView(map, entry)))
                         : Optional.empty());
+    }
+
+    /** The same for the jobs of a queue. */
+    Optional<PageView<JobView>> jobs(final String name, final boolean isOnlyDead, final Paging paging) {
+        return find(StateKind.QUEUE, name)
+                .flatMap(queue -> queue.content() instanceof Content.Jobs jobs
+                        ? Optional.of(paging.page(
+                                isOnlyDead ? jobs.deadFrom() : jobs.from(),
+                                Content.QueuedJob::id,
+                                job -> jobView(queue, job)))
+                        : Optional.empty());
+    }
+
+    /** The same for the events of a topic, oldest first. */
+    Optional<PageView<TopicEventView>> events(final String name, final Paging paging) {
+        return find(StateKind.TOPIC, name)
+                .flatMap(topic -> topic.content() instanceof Content.Events events
+                        ? Optional.of(paging.page(
+                                events.from(), Content.RetainedEvent::position, event -> eventView(topic, event)))
+                        : Optional.empty());
+    }
+
+    PageView<RoleView> roles(final Paging paging) {
+        return paging.page(this::rolesFrom, RoleView::position, role -> role);
+    }
+
+    private Stream<RoleView> rolesFrom(final String position) {
+        final String[] start = position.split(SEPARATOR, 2);
+        return from(StateKind.ROLES.groupOf(start[0]), StateKind.ROLES)
+                .flatMap(table ->
+                        rolesOf(table, start.length > 1 && nameOf(table).equals(start[0]) ? start[1] : ""));
+    }
+
+    private Stream<RoleView> rolesOf(final Inspection table, final String from) {
+        return StateCounts.ownersOf(table, open).orElseGet(TreeMap::new).tailMap(from).entrySet().stream()
+                .map(work -> new RoleView(
+                        nameOf(table),
+                        work.getKey(),
+                        idsOf(work.getValue().active()),
+                        idsOf(work.getValue().standby()),
+                        isServing(table)));
+    }
+
+    private Optional<Inspection> find(final StateKind kind, final String nameOrGroup) {
+        return find(kind.groupOf(nameOrGroup)).or(() -> find(nameOrGroup));
     }
 
     Optional<Inspection> find(final String group) {
@@ -175,7 +253,13 @@ final class StateLists {
             size = entries.size();
             bytes = entries.bytes();
         } else if (replica.content() instanceof Content.LockQueues queues) {
-            size = queues.size();
+            size = StateCounts.ownersOf(replica, open).map(Map::size).orElse(queues.size());
+        } else if (replica.content() instanceof Content.Jobs jobs) {
+            size = jobs.waiting() + jobs.ready() + jobs.claimed() + jobs.dead();
+            bytes = jobs.bytes();
+        } else if (replica.content() instanceof Content.Events events) {
+            size = events.size();
+            bytes = events.bytes();
         }
         return new ReplicaView(
                 groupOf(replica),
@@ -191,7 +275,8 @@ final class StateLists {
                         .filter(limit -> limit > 0)
                         .orElse(null),
                 use.map(StateUse::refusals).orElse(0L),
-                replica.hasOnlyKeepers());
+                replica.hasOnlyKeepers(),
+                StateCounts.of(replica, open));
     }
 
     private static LeaderView leaderView(final Inspection election) {
@@ -217,6 +302,25 @@ final class StateLists {
                 entry.ttlSeconds().orElse(null),
                 entry.owner().map(NodeId::unsigned).orElse(null),
                 isServing(map));
+    }
+
+    private JobView jobView(final Inspection queue, final Content.QueuedJob job) {
+        return new JobView(
+                job.id(),
+                job.state(),
+                textOf(job.value()),
+                job.valueBytes(),
+                job.attempts(),
+                job.dueMs(),
+                job.error(),
+                job.schedule().orElse(null),
+                job.holder().map(NodeId::unsigned).orElse(null),
+                isServing(queue));
+    }
+
+    private TopicEventView eventView(final Inspection topic, final Content.RetainedEvent event) {
+        return new TopicEventView(
+                event.position(), event.key(), textOf(event.value()), event.valueBytes(), isServing(topic));
     }
 
     private String textOf(final Supplier<?> decoder) {

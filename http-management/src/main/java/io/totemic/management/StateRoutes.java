@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.Replicas;
+import io.totemic.calls.OpenStates;
 import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.BackupWriter;
 import io.totemic.replicated.Backups;
@@ -32,6 +33,11 @@ final class StateRoutes extends AllDirectives {
 
     /** Below the 20 s after which Pekko gives up a request. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(15);
+
+    /** A list that shows data of the application. */
+    private interface DataList {
+        Optional<? extends Paging.PageView<?>> page(StateLists lists, String name, Paging paging);
+    }
 
     private final Replicas replicas;
     private final ViewQuestion question;
@@ -64,11 +70,37 @@ final class StateRoutes extends AllDirectives {
         return list("leaders", StateLists::leaders);
     }
 
+    Route roles() {
+        return list("roles", StateLists::roles);
+    }
+
     Route entries() {
+        return at("entries", data("map", StateLists::entries));
+    }
+
+    Route events() {
+        return at("topic-events", data("topic", StateLists::events));
+    }
+
+    Route jobs() {
+        return at("jobs", data("queue", (lists, queue, paging) -> lists.jobs(queue, false, paging)));
+    }
+
+    Route deadJobs() {
+        return at("dead-jobs", data("queue", (lists, queue, paging) -> lists.jobs(queue, true, paging)));
+    }
+
+    Route change(final JobChanges.Change change) {
         return at(
-                "entries",
-                get(() -> guard.confidential(
-                        sender -> required("map", map -> paged(paging -> answer(() -> entriesOf(map, paging)))))));
+                change.label() + "-job",
+                post(() -> guard.own(sender -> RequestBodies.read(body -> changeJob(change, sender)))));
+    }
+
+    private Route changeJob(final JobChanges.Change change, final String sender) {
+        final OpenStates open = replicas.resources().openStates();
+        return required(
+                "queue",
+                queue -> required("id", id -> completeWithFuture(JobChanges.make(open, change, queue, id, sender))));
     }
 
     Route backup() {
@@ -116,11 +148,17 @@ final class StateRoutes extends AllDirectives {
         return completeWithFuture(CompletableFuture.supplyAsync(work, blocking));
     }
 
-    private HttpResponse entriesOf(final String map, final Paging paging) {
-        return new StateLists(replicas)
-                .entries(map, paging)
+    /** The parameter that names the state is called like its kind. */
+    private Route data(final String kind, final DataList list) {
+        return get(() -> guard.confidential(
+                sender -> required(kind, name -> paged(paging -> answer(() -> pageOf(list, kind, name, paging))))));
+    }
+
+    private HttpResponse pageOf(final DataList list, final String kind, final String name, final Paging paging) {
+        return list.page(new StateLists(replicas), name, paging)
                 .map(page -> JsonAnswers.of(StatusCodes.OK, page))
-                .orElseGet(() -> JsonAnswers.error(StatusCodes.NOT_FOUND, "no map " + map + " is open on this node"));
+                .orElseGet(() ->
+                        JsonAnswers.error(StatusCodes.NOT_FOUND, "no " + kind + " " + name + " is open on this node"));
     }
 
     private HttpResponse takeBackup(final String sender, final boolean mayBePartial) {

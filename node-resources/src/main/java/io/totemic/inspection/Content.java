@@ -58,8 +58,8 @@ public sealed interface Content {
             Optional<String> schedule,
             Optional<NodeId> holder) {}
 
-    /** Locks that are in use. {@code from} gives those at or after a key. */
-    record LockQueues(int size, Function<String, Stream<QueuedLock>> from) implements Content {}
+    /** Locks that are in use. {@code from} gives those at or after a key. {@code state} is a key for caches. */
+    record LockQueues(Object state, int size, Function<String, Stream<QueuedLock>> from) implements Content {}
 
     /**
      * An entry. Key and value call the codecs of the application, which may throw.

@@ -44,8 +44,8 @@ import picocli.CommandLine.Parameters;
 
 /** The commands of {@code totemic data} that use a map as a client. Keys are strings. */
 public abstract class EntryCommand implements Callable<Integer> {
-    private static final int ABSENT = 3;
-    private static final int UNKNOWN = 4;
+    public static final int ABSENT = 3;
+    public static final int UNKNOWN = 4;
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec specification;

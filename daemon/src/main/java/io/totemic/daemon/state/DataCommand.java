@@ -42,13 +42,13 @@ import picocli.CommandLine.Parameters;
             EntryCommand.Watch.class,
             EntryCommand.Destroy.class
         },
-        description = "Show maps, locks and leaders; change entries; back up, restore or recover replicated state.",
+        description = "Show replicated state; change entries and jobs; back up, restore or recover.",
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
             "0:done",
             "1:failed or refused",
             "2:an option is wrong",
-            "3:get or remove has found no entry",
+            "3:there is no such entry or job",
             "4:the change may or may not have been made"
         })
 public final class DataCommand {
@@ -57,12 +57,16 @@ public final class DataCommand {
         void run() throws IOException;
     }
 
+    private interface WorkWithStatus {
+        int run() throws IOException;
+    }
+
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec specification;
 
-    @Command(name = "list", description = "List maps, lock tables and state machines, with size and status.")
+    @Command(name = "list", description = "List maps, queues, topics, roles, lock tables and state machines.")
     int list(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
-        return print(node, printer, "replicas", "", "name kind isDurable entries size isServing reason");
+        return print(node, printer, "replicas", "", "name kind isDurable entries size isServing counts reason");
     }
 
     @Command(name = "locks", description = "List the locks in use, with the nodes that hold them and wait.")
@@ -80,12 +84,46 @@ public final class DataCommand {
             @Mixin final NodeClient node,
             @Mixin final ListPrinter printer,
             @Parameters(paramLabel = "MAP") final String map) {
+        return print(node, printer, "entries", "&map=" + encode(map), "key revision ttlSeconds isCurrent value");
+    }
+
+    @Command(name = "roles", description = "List the workloads of all roles, with their active and standby nodes.")
+    int roles(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
+        return print(node, printer, "roles", "", "name workload active standby isCurrent");
+    }
+
+    @Command(name = "events", description = "List the events that a topic retains, oldest first.")
+    int events(
+            @Mixin final NodeClient node,
+            @Mixin final ListPrinter printer,
+            @Parameters(paramLabel = "TOPIC") final String topic) {
+        return print(node, printer, "topic-events", "&topic=" + encode(topic), "place key isCurrent value");
+    }
+
+    @Command(name = "jobs", description = "List the jobs of a queue.")
+    int jobs(
+            @Mixin final NodeClient node,
+            @Mixin final ListPrinter printer,
+            @Parameters(paramLabel = "QUEUE") final String queue,
+            @Option(names = "--dead", description = "Only those that have used up their attempts.")
+                    final boolean isOnlyDead) {
+        final String columns = isOnlyDead ? "id attempts" : "id state attempts due schedule holder";
         return print(
                 node,
                 printer,
-                "entries",
-                "&map=" + URLEncoder.encode(map, StandardCharsets.UTF_8),
-                "key revision ttlSeconds isCurrent value");
+                isOnlyDead ? "dead-jobs" : "jobs",
+                "&queue=" + encode(queue),
+                columns + " isCurrent error value");
+    }
+
+    @Command(name = "retry", description = "Make dead jobs ready again.")
+    int retry(@Mixin final NodeClient node, @Mixin final ChosenJobs jobs) {
+        return runForStatus(() -> jobs.change(node, "retry-job", id -> out().println("Retried " + id), err()));
+    }
+
+    @Command(name = "cancel", description = "Remove jobs, whatever their state.")
+    int cancel(@Mixin final NodeClient node, @Mixin final ChosenJobs jobs) {
+        return runForStatus(() -> jobs.change(node, "cancel-job", id -> out().println("Cancelled " + id), err()));
     }
 
     @Command(name = "backup", description = "Write all durable state of a running cluster to a file.")
@@ -157,15 +195,15 @@ public final class DataCommand {
             if (!isAccepted) {
                 throw new IOException("recovery needs --accept-data-loss");
             }
-            node.send("POST", "recovery?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8))
-                    .close();
+            node.send("POST", "recovery?group=" + encode(group)).close();
             out().println("The recovery of " + group + " has begun; totemic data list shows when it serves.");
         });
     }
 
     private void warnIfLeftOut(final JsonNode replica) {
         if (!replica.path("isDurable").asBoolean(true)
-                && Set.of("map", "machine").contains(replica.path("kind").asText())) {
+                && Set.of("map", "topic", "machine")
+                        .contains(replica.path("kind").asText())) {
             err().println("Left out, since it is not durable: "
                     + replica.path("group").asText());
         }
@@ -217,10 +255,20 @@ public final class DataCommand {
         return new TextLines(specification.commandLine().getOut());
     }
 
+    static String encode(final String parameter) {
+        return URLEncoder.encode(parameter, StandardCharsets.UTF_8);
+    }
+
     private int run(final Work work) {
-        try {
+        return runForStatus(() -> {
             work.run();
             return ExitStatus.OK;
+        });
+    }
+
+    private int runForStatus(final WorkWithStatus work) {
+        try {
+            return work.run();
         } catch (final IOException | UncheckedIOException | IllegalArgumentException failure) {
             err().println("totemic data: " + explain(failure));
             return ExitStatus.FAILED;

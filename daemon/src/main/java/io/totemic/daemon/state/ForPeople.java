@@ -35,17 +35,17 @@ final class ForPeople {
     /** A copy of an item, with the columns of its table. */
     JsonNode row(final JsonNode item) {
         final ObjectNode row = item.deepCopy();
-        for (final String field : List.of("holders", "waiters", "candidates")) {
+        for (final String field : List.of("holders", "waiters", "candidates", "active", "standby")) {
             final ArrayNode nodes = row.putArray(field);
             item.path(field).forEach(node -> nodes.add(nameOf(node)));
         }
-        row.put("leader", item.hasNonNull("leader") ? nameOf(item.get("leader")) : "");
-        row.put(
-                "since",
-                item.hasNonNull("sinceMs")
-                        ? TIME.format(Instant.ofEpochMilli(item.get("sinceMs").asLong())
-                                .atZone(ZoneId.systemDefault()))
-                        : "");
+        for (final String field : List.of("leader", "holder")) {
+            row.put(field, item.hasNonNull(field) ? nameOf(item.get(field)) : "");
+        }
+        row.put("since", timeOf(item.path("sinceMs")));
+        row.put("due", timeOf(item.path("dueMs")));
+        final ArrayNode counts = row.putArray("counts");
+        item.path("counts").forEachEntry((name, count) -> counts.add(name + "=" + count));
         row.set("entries", item.get("size"));
         if (item.path("hasOnlyKeepers").asBoolean() && item.path("isServing").asBoolean()) {
             row.put("reason", "only keepers have it open");
@@ -57,6 +57,10 @@ final class ForPeople {
                         item.hasNonNull("usedBytes") ? item.get("usedBytes") : item.path("bytes"),
                         item.path("limitBytes")));
         return row;
+    }
+
+    private static String timeOf(final JsonNode ms) {
+        return ms.isNumber() ? TIME.format(Instant.ofEpochMilli(ms.asLong()).atZone(ZoneId.systemDefault())) : "";
     }
 
     private String nameOf(final JsonNode node) {

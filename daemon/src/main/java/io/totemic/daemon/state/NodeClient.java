@@ -29,6 +29,20 @@ final class NodeClient {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
     private static final int READ_TIMEOUT_MS = 60_000;
 
+    /** A request that may have reached the node, and has not succeeded. */
+    static final class Failure extends IOException {
+        static final int UNANSWERED = 0;
+
+        private static final long serialVersionUID = 1L;
+
+        final int status;
+
+        Failure(final int status, final String message) {
+            super(message);
+            this.status = status;
+        }
+    }
+
     @Option(
             names = "--node",
             paramLabel = "HOST:PORT",
@@ -36,7 +50,7 @@ final class NodeClient {
             description = "Where the node serves HTTP, or https://HOST:PORT; by default ${DEFAULT-VALUE}.")
     private String node;
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "The token, for entries, backup and recover.")
+    @Option(names = "--token-file", paramLabel = "FILE", description = "The token, to read data or to change anything.")
     private Path tokenFile;
 
     @Option(
@@ -78,14 +92,20 @@ final class NodeClient {
     HttpURLConnection request(final String method, final String route) throws IOException {
         final HttpURLConnection connection = prepare(route);
         connection.setRequestMethod(method);
-        final int status;
         try {
-            status = connection.getResponseCode();
+            connection.connect();
         } catch (final IOException | IllegalArgumentException e) {
             throw new IOException(
                     "no node answers at " + node + ": " + e.getMessage()
                             + (e instanceof SSLHandshakeException ? "; see --ca" : "; see --node"),
                     e);
+        }
+        final int status;
+        try {
+            status = connection.getResponseCode();
+        } catch (final IOException e) {
+            throw new Failure(
+                    Failure.UNANSWERED, "no node answers at " + node + ": " + e.getMessage() + "; see --node");
         }
         if (status < HttpURLConnection.HTTP_MULT_CHOICE) {
             return connection;
@@ -93,9 +113,16 @@ final class NodeClient {
         try (InputStream problem = connection.getErrorStream()) {
             final boolean isJson = problem != null
                     && String.valueOf(connection.getContentType()).contains("json");
-            throw new IOException(node + " answers " + status
-                    + (isJson ? ": " + json.readTree(problem).path("detail").asText() : "")
-                    + (status == HttpURLConnection.HTTP_UNAUTHORIZED ? "; see --token-file" : ""));
+            throw new Failure(
+                    status,
+                    node + " answers " + status
+                            + (isJson
+                                    ? ": "
+                                            + json.readTree(problem)
+                                                    .path("detail")
+                                                    .asText()
+                                    : "")
+                            + (status == HttpURLConnection.HTTP_UNAUTHORIZED ? "; see --token-file" : ""));
         }
     }
 

@@ -7,13 +7,18 @@ package io.totemic.daemon.state;
 import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.keeper.Keeper;
 import io.totemic.lock.LockTable;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
+import io.totemic.queue.Redelivery;
+import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
+import io.totemic.roles.Redundancy;
+import io.totemic.roles.Roles;
 import io.totemic.simulation.junit.LocalCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -132,6 +137,46 @@ final class DataCommandTest {
         awaitOutput("list", "the state is lost");
         run(0, recover.replace("totemic.map/", "") + withToken);
         assertThat(lost.asMap()).isEmpty();
+    }
+
+    @Test
+    void shouldShowRolesJobsAndEventsAndChangeJobsOnAKeeper() throws Exception {
+        serve();
+        Keeper.start(cluster.node(1).totemic());
+        for (final int id : List.of(2, 3)) {
+            cluster.node(id).roles("import", List.of("eu"), Redundancy.of(1, 1), new Roles.Listener() {});
+            cluster.node(id).queue("mails", String.class);
+            cluster.node(id).topic("alerts", String.class).publish("disk", "full");
+            awaitOutput("roles", id == 2 ? "import eu 2 - yes" : "import eu 2 3 yes");
+        }
+        final WorkQueue<String> mails = cluster.node(2).queue("mails", String.class);
+        List.of("a&1", "b", "c").forEach(id -> mails.put(id, "hello"));
+        final AutoCloseable worker = mails.consume(3, Redelivery.DEFAULT.withMaxAttempts(1), job -> {
+            throw new IOException("no such mailbox");
+        });
+        awaitOutput("list", "dead=3,consumers=1");
+        worker.close();
+        awaitOutput("list", "dead=3,consumers=0");
+        awaitOutput("list", "alerts topic yes 2 ");
+        assertThat(run(0, "list" + node)).contains("import roles no 1 ", "redundant=1", "mails queue yes 3 ");
+        assertThat(run(0, "locks" + node)).doesNotContain("import");
+        assertThat(run(0, "events alerts" + withToken)).contains(" disk yes full");
+        for (final String guarded :
+                List.of("events alerts", "jobs mails", "jobs mails --dead", "retry mails b", "cancel mails b")) {
+            assertThat(run(1, guarded + node)).contains("401");
+        }
+        assertThat(run(2, "retry mails" + withToken)).contains("--all-dead");
+        assertThat(run(1, "retry totemic.topic/alerts b" + withToken)).contains("no queue");
+        assertThat(run(3, "retry mails z a&1" + withToken)).contains("no dead job z", "Retried a&1");
+        assertThat(run(0, "jobs mails --dead" + withToken))
+                .contains("no such mailbox hello")
+                .doesNotContain("a&1");
+        assertThat(run(0, "cancel mails --all-dead" + withToken).lines()).containsExactly("Cancelled b", "Cancelled c");
+        assertThat(run(0, "jobs mails" + withToken)).hasLineCount(2).contains("a&1 ready 0 ");
+
+        cluster.isolate(1);
+        awaitUntil(() -> run(0, "jobs mails --json" + withToken).contains("\"isCurrent\":false"));
+        assertThat(run(1, "cancel mails a&1" + withToken)).contains("does not serve");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -23,6 +24,7 @@ import java.util.SortedMap;
  *
  * @param cluster name of the cluster
  * @param lease how long quorum may be relied on
+ * @param counts the {@link io.totemic.management.status.StateCounts} of each group
  */
 public record MetricSources(
         String cluster,
@@ -36,4 +38,5 @@ public record MetricSources(
         HostConditions host,
         List<SickNode> sickNodes,
         BudgetUse budget,
-        List<StateUse> states) {}
+        List<StateUse> states,
+        Map<String, Map<String, Long>> counts) {}

@@ -49,6 +49,7 @@ public final class NodeMetrics {
         metrics.links();
         metrics.groups();
         StateMetrics.addTo(metrics.families, sources.budget(), sources.states());
+        StateMetrics.addCountsTo(metrics.families, sources.counts());
         metrics.clients();
         return metrics.families.all();
     }

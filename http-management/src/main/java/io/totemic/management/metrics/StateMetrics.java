@@ -7,10 +7,12 @@ package io.totemic.management.metrics;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.totemic.budget.BudgetUse;
 import io.totemic.budget.StateUse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The metrics of the memory for replicated state: of the budget, and of each state. */
 final class StateMetrics {
@@ -39,16 +41,43 @@ final class StateMetrics {
                 .filter(state -> state.footprint().limitBytes() > 0)
                 .toList();
         families.gauge(
-                "state_limit_bytes", "Size limit of a map or lock table.", byGroup(limited, state -> state.footprint()
-                        .limitBytes()));
+                "state_limit_bytes",
+                "Size limit of a map, queue, topic or lock table.",
+                byGroup(limited, state -> state.footprint().limitBytes()));
         families.gauge(
                 "state_entries",
-                "Entries of a map, or locks in use in a lock table.",
+                "Entries of a map, jobs of a queue, events of a topic, or locks in use in a lock table.",
                 byGroup(limited, state -> state.footprint().entries()));
         families.counter(
                 "state_refusals",
                 "Calls on this node that were refused because the state or the budget was full.",
                 byGroup(limited, StateUse::refusals));
+    }
+
+    static void addCountsTo(final MetricFamilies families, final Map<String, Map<String, Long>> counts) {
+        families.gauge(
+                "queue_jobs",
+                "Jobs of a queue that are waiting, ready, claimed or dead.",
+                select(counts, "waiting", "ready", "claimed", "dead"));
+        families.gauge("queue_consumers", "Consumers of a queue in the whole cluster.", select(counts, "consumers"));
+        families.counter("topic_removed_events", "Events that a topic no longer retains.", select(counts, "removed"));
+        families.gauge(
+                "role_workloads",
+                "Workloads that have no node (vacant), one node (single), or more (redundant).",
+                select(counts, "vacant", "single", "redundant"));
+    }
+
+    /** Several counts in one metric are told apart by the label {@code state}. */
+    private static Map<Labels, Double> select(final Map<String, Map<String, Long>> counts, final String... names) {
+        final Map<Labels, Double> series = new HashMap<>();
+        counts.forEach((group, ofGroup) -> {
+            final Labels labels = Labels.of("group", group);
+            Stream.of(names)
+                    .filter(ofGroup::containsKey)
+                    .forEach(name -> series.put(
+                            names.length > 1 ? labels.add("state", name) : labels, (double) ofGroup.get(name)));
+        });
+        return series;
     }
 
     private static Map<Labels, Double> byGroup(final List<StateUse> states, final ToLongFunction<StateUse> figure) {

@@ -14,6 +14,9 @@ public enum StateKind {
     // The first prefix that fits counts.
     MAP("totemic.map/", "map"),
     ELECTION("totemic.locks/totemic.leader/", "election"),
+    QUEUE("totemic.queue/", "queue"),
+    TOPIC("totemic.topic/", "topic"),
+    ROLES("totemic.locks/totemic.roles/", "roles"),
     LOCKS("totemic.locks/", "lock table"),
     SINGLETON("totemic.lock/singleton/", "singleton"),
     LOCK("totemic.lock/", "lock"),

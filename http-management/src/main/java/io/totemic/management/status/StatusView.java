@@ -112,9 +112,14 @@ public record StatusView(
     @JsonPropertyOrder({"name", "members", "nodes", "replica", "title"})
     public record Group(String name, int members, List<Long> nodes, String replica) {
 
+        private static final String PLANNING = "totemic.roles/";
+
         /** As the application knows it: {@code map payments} for the group {@code totemic.map/payments}. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public String title() {
+            if (name.startsWith(PLANNING)) {
+                return "planning of roles " + name.substring(PLANNING.length());
+            }
             final StateKind kind = StateKind.of(name);
             return kind == StateKind.MACHINE && replica == null ? name : kind.titleOf(name);
         }

@@ -9,13 +9,13 @@ const NEARLY_FULL = 0.8;
 const inUnit = (bytes, unit) => Number((bytes / unit).toFixed(1));
 const unitOf = (bytes) => (bytes < MIB ? [KIB, "KiB"] : [MIB, "MiB"]);
 
-/** For example "51.5 of 64 MiB" after a bar; without a limit only the size. */
-export function fill(bytes, limitBytes, refusals) {
+/** For example "51.5 of 64 MiB" after a bar; without a limit only the size. A topic is meant to fill up. */
+export function fill(bytes, limitBytes, refusals, isFullNormal = false) {
   const [unit, name] = unitOf(limitBytes ?? bytes);
   if (limitBytes === null) {
     return html("span", {}, `${inUnit(bytes, unit)} ${name}`);
   }
-  const isNearlyFull = bytes >= NEARLY_FULL * limitBytes;
+  const isNearlyFull = !isFullNormal && bytes >= NEARLY_FULL * limitBytes;
   const words = `${inUnit(bytes, unit)} of ${inUnit(limitBytes, unit)} ${name}`;
   const notes = [isNearlyFull ? ", nearly full" : "", refusals > 0 ? `, ${refusals} refused` : ""];
   return html(

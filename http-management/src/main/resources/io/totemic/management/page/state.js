@@ -1,4 +1,4 @@
-// The replicas, locks and leaders of the application, a page at a time.
+// The replicas, locks, leaders and roles of the application, a page at a time.
 
 import {byId, html} from "./dom.js";
 import {drawBudget, fill} from "./fill.js";
@@ -20,6 +20,19 @@ const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`)
 
 /** An embedded node opens this table by itself. */
 const tableName = (name) => (name === "totemic.default" ? "default" : name);
+
+/** Counts that an operator has to do something about. */
+const TROUBLES = ["dead", "vacant"];
+
+function entries({size, counts}) {
+  const parts = Object.entries(counts)
+    .filter(([name, count]) => count > 0 || name === "consumers")
+    .map(([name, count]) =>
+      html("span", TROUBLES.includes(name) ? {class: "attention"} : {}, `${name} ${count.toLocaleString("en")}`),
+    )
+    .flatMap((part, index) => [index === 0 ? ": " : ", ", part]);
+  return size === null ? null : html("span", {}, size.toLocaleString("en"), ...parts);
+}
 
 class PagedTable {
   #cursors = [""];
@@ -88,9 +101,9 @@ class PagedTable {
 const replicas = new PagedTable("replicas", "&leaders=false", "Replicated state", {
   Name: (replica) => (replica.kind === "locks" ? tableName(replica.name) : replica.name),
   Kind: (replica) => (KINDS[replica.kind] ?? replica.kind) + (replica.isDurable ? ", durable" : ""),
-  Entries: (replica) => replica.size?.toLocaleString("en") ?? null,
-  Size: (replica) =>
-    replica.usedBytes === null ? null : fill(replica.usedBytes, replica.limitBytes, replica.refusals),
+  Entries: entries,
+  Size: ({kind, usedBytes, limitBytes, refusals}) =>
+    usedBytes === null ? null : fill(usedBytes, limitBytes, refusals, kind === "topic"),
   "Replica here": (replica) => (replica.isServing ? serves(replica) : waits(replica.reason)),
 });
 const leaders = new PagedTable("leaders", "", "Leaders", {
@@ -105,6 +118,12 @@ const leaders = new PagedTable("leaders", "", "Leaders", {
   Since: since,
   "Next in line": (election) => nodes(election.candidates),
 });
+const roles = new PagedTable("roles", "", "Roles", {
+  Workload: (role) => role.workload,
+  Roles: (role) => role.name,
+  Active: (role) => html("span", role.active.length === 0 ? {class: "attention"} : {}, holders(role, role.active)),
+  Standby: (role) => nodes(role.standby),
+});
 const locks = new PagedTable("locks", "", "Locks", {
   Key: (lock) => lock.key || lock.table,
   Table: (lock) => (lock.key === "" ? null : tableName(lock.table)),
@@ -118,5 +137,5 @@ replicas.section.firstChild.after(budget);
 export function drawState({status}) {
   names = new Map(status.nodes.map((node) => [node.nodeId, node.name]));
   drawBudget(budget, "All state together", status, "state");
-  [replicas, leaders, locks].forEach((table) => table.refresh());
+  [replicas, leaders, roles, locks].forEach((table) => table.refresh());
 }

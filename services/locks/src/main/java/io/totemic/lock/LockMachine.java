@@ -115,6 +115,6 @@ final class LockMachine implements InspectableMachine<LockState, LockMachine.Cha
                 nodes.subList(holders, nodes.size()),
                 times.of(state.token()));
         return new Content.LockQueues(
-                holders, from -> holders > 0 && from.isEmpty() ? Stream.of(lock) : Stream.empty());
+                state, holders, from -> holders > 0 && from.isEmpty() ? Stream.of(lock) : Stream.empty());
     }
 }

@@ -149,7 +149,8 @@ final class LockTableMachine implements InspectableMachine<TableState, LockTable
 
     @Override
     public Content contentOf(final TableState state) {
-        return new Content.LockQueues(state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
+        return new Content.LockQueues(
+                state, state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
     }
 
     @Override

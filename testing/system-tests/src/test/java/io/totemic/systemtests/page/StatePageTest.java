@@ -15,6 +15,8 @@ import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.roles.Redundancy;
+import io.totemic.roles.Roles;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +42,8 @@ final class StatePageTest {
             ManagementServer.serve(node.totemic(), ManagementSettings.at("127.0.0.1", port));
             node.map("visits", String.class, Long.class);
             node.election("billing");
+            node.roles("import", List.of("eu", "us"), Redundancy.of(1, 1).maxActive(1), new Roles.Listener() {});
+            node.queue("mails", String.class).put("hello");
             for (int number = 10; number < 35; number++) {
                 node.locks().acquire("<b>order " + number, LockTable.Mode.EXCLUSIVE, null);
             }
@@ -47,6 +51,10 @@ final class StatePageTest {
             browser.open("http://127.0.0.1:" + port + "/");
             browser.await("#replicas", "map, durable", LIMIT_S);
             browser.await("#leaders", "node 1", LIMIT_S);
+            browser.await("#roles", "euimportnode 1nobodyusimportnobody", LIMIT_S);
+            browser.await("#replicas", "importroles2: single 1, vacant 1", LIMIT_S);
+            browser.await("#replicas", "queue, durable1: ready 1, consumers 0", LIMIT_S);
+            browser.await("#members", "planning of roles import", LIMIT_S);
             browser.await("#locks", "<b>order 29", LIMIT_S);
             browser.await("[aria-label=Locks] button:not([hidden])", "Next page", LIMIT_S);
             browser.evaluate("document.querySelector('[aria-label=Locks] button:last-child').click()");
