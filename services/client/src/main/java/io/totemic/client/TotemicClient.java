@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
@@ -64,20 +65,20 @@ public final class TotemicClient implements Coordinator {
         public void onOpened() {
             locks.onOpened();
             watches.onOpened();
-            states.values().forEach(open -> open.calls.resume());
+            undrained.forEach(StateCalls::resume);
         }
 
         @Override
         public void onStatus(final Answer.Status status, final long sentNs, final boolean isAfterGap) {
             locks.onStatus(status, sentNs);
             watches.onStatus(status, isAfterGap);
-            states.values().forEach(open -> open.calls.resume());
+            undrained.forEach(StateCalls::resume);
         }
 
         @Override
         public void onLeft() {
             locks.onLeft();
-            states.values().forEach(open -> open.calls.resume());
+            undrained.forEach(StateCalls::resume);
         }
     }
 
@@ -88,6 +89,10 @@ public final class TotemicClient implements Coordinator {
     private final Duration timeout;
     private final boolean createsStates;
     private final Map<String, OpenState> states = new ConcurrentSkipListMap<>();
+
+    /** The open states, and the closed ones that still have calls or handlers. */
+    private final List<StateCalls> undrained = new CopyOnWriteArrayList<>();
+
     private final ClientQueue.Shared consumers = new ClientQueue.Shared();
     private final Map<String, Election> elections = new TreeMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -257,7 +262,10 @@ public final class TotemicClient implements Coordinator {
         states.values().removeIf(open -> open.calls.isClosed());
         final OpenState open = states.computeIfAbsent(state.group(), same -> {
             final StateCalls calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates);
-            return new OpenState(types, calls, typed.apply(calls));
+            final OpenState opened = new OpenState(types, calls, typed.apply(calls));
+            undrained.add(calls);
+            final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));
+            return opened;
         });
         if (!open.types.equals(types)) {
             throw new IllegalArgumentException(state + " is open with " + open.types + ", not " + types);
@@ -314,9 +322,8 @@ public final class TotemicClient implements Coordinator {
             loop.run(() -> {
                 locks.close();
                 loop.after(CLOSED_WITHIN, this::onClosed);
-                final var unused = CompletableFuture.allOf(states.values().stream()
-                                .map(open -> open.calls.whenDrained())
-                                .toArray(CompletableFuture<?>[]::new))
+                final var unused = CompletableFuture.allOf(
+                                undrained.stream().map(StateCalls::whenDrained).toArray(CompletableFuture<?>[]::new))
                         .thenComposeAsync(drained -> attachment.close(), loop::run)
                         .thenRun(this::onClosed);
             });

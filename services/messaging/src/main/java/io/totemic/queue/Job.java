@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 @DoNotImplement
 public interface Job<T> {
 
-    /** The id that the producer gave, or one that the queue chose. All attempts and occurrences have the same. */
+    /** The id that the producer gave, or one that the queue chose. All attempts have the same. */
     String id();
 
     T value();

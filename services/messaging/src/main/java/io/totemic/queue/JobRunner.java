@@ -134,7 +134,7 @@ final class JobRunner<T> {
             // The replica keeps these bytes, and a handler may change an array that it is given.
             value = codec.decode(delivery.value().content().clone());
         } catch (final Throwable unreadable) {
-            delivery.end(Ending.REJECTED, "it cannot be decoded: " + unreadable);
+            delivery.end(Ending.REJECTED, "it cannot be decoded: " + describe(unreadable));
             log(delivery, "is dead, because it cannot be decoded", unreadable);
             return;
         }
@@ -158,8 +158,17 @@ final class JobRunner<T> {
         final Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         // While an application shuts down, its handlers fail for reasons that are no fault of the job.
-        delivery.end(store.isClosed() ? Ending.RETURNED : Ending.FAILED, cause.toString());
+        delivery.end(store.isClosed() ? Ending.RETURNED : Ending.FAILED, describe(cause));
         log(delivery, "has failed in attempt " + delivery.attempt(), cause);
+    }
+
+    /** The message of an exception is code of the application too. */
+    private static String describe(final Throwable failure) {
+        try {
+            return Objects.requireNonNull(failure.toString());
+        } catch (final RuntimeException | StackOverflowError e) {
+            return failure.getClass().getName();
+        }
     }
 
     private void log(final Delivery delivery, final String what, final Throwable cause) {

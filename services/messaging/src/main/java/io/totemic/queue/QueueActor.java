@@ -33,6 +33,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 final class QueueActor extends AbstractBehavior<QueueSignal> {
 
     private static final Duration CUT_OFF_AFTER = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(100);
 
     private enum Stage {
         OPEN,
@@ -85,6 +86,11 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         return newReceiveBuilder()
                 .onMessage(QueueSignal.Review.class, message -> review())
                 .onMessage(QueueSignal.ClockDue.class, message -> reviewSoon())
+                .onMessage(QueueSignal.NotConfirmed.class, message -> {
+                    getContext()
+                            .scheduleOnce(PAUSE, self, new QueueSignal.Answered(message.command(), Optional.empty()));
+                    return this;
+                })
                 .onMessage(QueueSignal.Stopped.class, message -> Behaviors.stopped())
                 .onAnyMessage(this::onMessage)
                 .onSignal(PostStop.class, signal -> {
@@ -189,10 +195,9 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         replica.service()
                 .submit(
                         new Draft<>(0, false, (state, spareTicks) -> timekeeper.refreshed(command)),
-                        answer -> self.tell(new QueueSignal.Answered(
-                                command,
+                        answer -> self.tell(
                                 answer instanceof ReplicatedStateMachine.Done<QueueResult> done
-                                        ? Optional.of(done.result())
-                                        : Optional.empty())));
+                                        ? new QueueSignal.Answered(command, Optional.of(done.result()))
+                                        : new QueueSignal.NotConfirmed(command)));
     }
 }

@@ -79,7 +79,7 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
     }
 
     static JobCounts countsOf(final JobTable jobs) {
-        final int ready = jobs.in(Phase.READY).size();
+        final int ready = jobs.in(Phase.READY).size() + jobs.in(Phase.PARKED).size();
         final int claimed = jobs.in(Phase.CLAIMED).size();
         final int dead = jobs.in(Phase.DEAD).size();
         return new JobCounts(jobs.byId().size() - ready - claimed - dead, ready, claimed, dead);
@@ -104,7 +104,7 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
         final String state =
                 switch (job.phase()) {
                     case DELAYED, TIMED, STARTING, UNPLANNED -> "waiting";
-                    case READY -> "ready";
+                    case READY, PARKED -> "ready";
                     case CLAIMED -> "claimed";
                     case DEAD -> "dead";
                 };

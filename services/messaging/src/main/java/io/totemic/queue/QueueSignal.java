@@ -31,6 +31,9 @@ sealed interface QueueSignal {
     /** The result is empty if the command was not confirmed. */
     record Answered(QueueCommand command, Optional<QueueResult> result) implements QueueSignal {}
 
+    /** Becomes an {@link Answered} after a pause, because a replica that is being erased refuses at once. */
+    record NotConfirmed(QueueCommand command) implements QueueSignal {}
+
     record VerdictReceived(QuorumStatus verdict) implements QueueSignal {}
 
     record ClockDue() implements QueueSignal {}

@@ -48,7 +48,14 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
 
     /** Phases are stored as their positions in this list. */
     private static final List<Phase> PHASES = List.of(
-            Phase.DELAYED, Phase.TIMED, Phase.STARTING, Phase.UNPLANNED, Phase.READY, Phase.CLAIMED, Phase.DEAD);
+            Phase.DELAYED,
+            Phase.TIMED,
+            Phase.STARTING,
+            Phase.UNPLANNED,
+            Phase.READY,
+            Phase.CLAIMED,
+            Phase.DEAD,
+            Phase.PARKED);
 
     private static final PayloadCodec<QueueState> HEAD =
             QueueCodecs.codec(QueueStateCodec::writeHead, QueueStateCodec::readHead);

@@ -65,7 +65,7 @@ final class QueueStateTest {
         }
 
         assertThat(seen).containsExactly(Phase.values());
-        assertThat(checksum.getValue()).isEqualTo(2_001_419_401L);
+        assertThat(checksum.getValue()).isEqualTo(957_289_741L);
     }
 
     private static void assertConsistent(final QueueState state) {
@@ -125,8 +125,8 @@ final class QueueStateTest {
             case 8, 9 ->
                 new QueueCommand.Plan(List.of(new QueueCommand.Occurrence(job.id(), job.rank(), job.dueMs() + 1_000)));
             default ->
-                new QueueCommand.Settle(
-                        List.of(new QueueCommand.Settlement(claim, Ending.values()[random.nextInt(4)], "error")));
+                new QueueCommand.Settle(List.of(new QueueCommand.Settlement(
+                        claim, List.of(Ending.values()).get(random.nextInt(4)), "error")));
         };
     }
 }

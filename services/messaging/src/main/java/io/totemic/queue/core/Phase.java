@@ -14,7 +14,9 @@ public enum Phase {
     STARTING,
     /** A repeated job that waits for a replica to compute its next instant. The rank is a sequence number. */
     UNPLANNED,
-    /** Waits for a consumer. The rank is the sequence number at which the job became ready. */
+    /** A repeated job that was due at that instant, when the queue had no consumer. Later occurrences may yet join it. */
+    PARKED,
+    /** Waits for a free slot. The rank is the sequence number at which the job became ready. */
     READY,
     /** A consumer has the job until the tick with that number. */
     CLAIMED,

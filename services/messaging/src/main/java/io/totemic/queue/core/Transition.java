@@ -22,7 +22,8 @@ import org.pcollections.TreePMap;
  * phase      event                                 next phase
  * (none)     put                                   READY, DELAYED, TIMED or STARTING
  * DELAYED    its tick                              READY
- * TIMED      a majority of clocks has passed it    READY
+ * TIMED      a majority of clocks has passed it    READY; PARKED if it is repeated and there is no consumer
+ * PARKED     a consumer comes                      TIMED
  * STARTING   the clocks have told the time         UNPLANNED
  * UNPLANNED  plan                                  TIMED
  * READY      a consumer has a free slot            CLAIMED
@@ -104,17 +105,32 @@ public final class Transition {
     public QueueState finish() {
         forEachUpTo(Phase.CLAIMED, tick, job -> fail(job, release(job, true), "it was not acknowledged in time", 0));
         forEachUpTo(Phase.DELAYED, tick, this::makeReady);
-        clocks.passedMs()
-                .ifPresent(passedMs -> forEachUpTo(
-                        Phase.TIMED,
-                        passedMs,
-                        job -> makeReady(job.repetition() == null ? job : job.covering(job.dueMs(), passedMs))));
+        if (!consumers.byId().isEmpty()) {
+            forEachUpTo(Phase.PARKED, Long.MAX_VALUE, this::unpark);
+        }
+        clocks.passedMs().ifPresent(passedMs -> forEachUpTo(Phase.TIMED, passedMs, job -> onPassed(job, passedMs)));
         startSchedules();
         dispatch();
         final boolean areClocksNeeded =
                 !jobs.in(Phase.TIMED).isEmpty() || !jobs.in(Phase.STARTING).isEmpty();
         return new QueueState(
                 jobs, consumers, areClocksNeeded ? clocks : ClockReports.NONE, sequence, limitBytes, tick, starts);
+    }
+
+    private void onPassed(final StoredJob job, final long passedMs) {
+        if (job.repetition() == null) {
+            makeReady(job);
+        } else if (consumers.byId().isEmpty()) {
+            jobs = jobs.with(job.in(Phase.PARKED, job.rank()));
+        } else {
+            makeReady(job.covering(job.dueMs(), passedMs));
+        }
+    }
+
+    /** Only new reports cover all the occurrences that were missed. */
+    private void unpark(final StoredJob job) {
+        jobs = jobs.with(job.in(Phase.TIMED, job.rank()));
+        clocks = ClockReports.NONE;
     }
 
     private void forEachUpTo(final Phase phase, final long rank, final Consumer<StoredJob> move) {
@@ -166,7 +182,8 @@ public final class Transition {
             return job;
         }
         final StoredJob next = job.redefined(wanted.value(), wanted.schedule());
-        final boolean isBetweenRuns = job.phase() == Phase.TIMED || job.phase() == Phase.UNPLANNED;
+        final boolean isBetweenRuns =
+                job.phase() == Phase.TIMED || job.phase() == Phase.PARKED || job.phase() == Phase.UNPLANNED;
         return isBetweenRuns && !next.repetition().equals(job.repetition())
                 ? next.in(Phase.STARTING, ++sequence)
                 : next;

@@ -241,7 +241,7 @@ final class QueueHistory implements History {
         final User user = running.get(random.nextInt(running.size()));
         final int lot = random.nextInt(30);
         if (lot < JobLedger.Kind.values().length) {
-            put(user.queue, JobLedger.Kind.values()[lot]);
+            put(user.queue, List.of(JobLedger.Kind.values()).get(lot));
         } else if (lot < 10) {
             final String id = "lasting " + random.nextInt(LASTING_IDS);
             user.queue.put(id, id, Due.after(DAY)).thenAccept(isAdded -> {

@@ -6,6 +6,7 @@ package io.totemic.simulation.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.client.TotemicClient;
 import io.totemic.map.Subscription;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
@@ -229,6 +230,53 @@ final class SimulatedQueueTest {
     }
 
     @SimulatedTest(seeds = 1)
+    void shouldRunWhatWasMissedWithoutAConsumerOnce(final SimulatedCluster given) {
+        start(given);
+        await(first.repeat("beat", "a", Schedule.every(Duration.ofSeconds(10))));
+        cluster.runFor(Duration.ofSeconds(42));
+        assertThat(await(first.counts()).ready()).isOne();
+
+        second.consume(1, delivered::add);
+        cluster.runFor(Duration.ofSeconds(5));
+
+        assertThat(delivered).map(Job::skipped).containsExactly(3L);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldLetAClientWaitForAQueueThatWasClosedBefore(final SimulatedCluster given) {
+        start(given);
+        final TotemicClient client = cluster.client(3).totemic();
+        final CompletableFuture<Void> end = occupy(client.queue("it", String.class));
+
+        client.queue("it", String.class).close();
+        client.queue("other", String.class);
+        client.closeAsync();
+        cluster.runFor(SOON);
+        end.complete(null);
+
+        await(delivered.get(0).whenAcknowledged());
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldOutliveAnExceptionThatCannotDescribeItself(final SimulatedCluster given) {
+        start(given);
+        first.put("a");
+        first.consume(1, job -> {
+            delivered.add(job);
+            throw new IOException() {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                public String getMessage() {
+                    throw new IllegalStateException();
+                }
+            };
+        });
+
+        awaitDelivery(2, Duration.ofSeconds(4));
+    }
+
+    @SimulatedTest(seeds = 1)
     void shouldGoOnWithAScheduleWhoseRunsDie(final SimulatedCluster given) {
         start(given);
         first.repeat("beat", "a", Schedule.every(Duration.ofSeconds(1)));
@@ -279,9 +327,14 @@ final class SimulatedQueueTest {
     @SimulatedTest(seeds = 1)
     void shouldEndEverywhereWhenItIsDestroyed(final SimulatedCluster given) {
         start(given);
-        final var unused = occupy(first);
+        final CompletableFuture<Void> end = occupy(first);
+        cluster.runFor(SOON).act(new Action.SlowDisk(NodeId.of(3), 600_000_000));
 
-        await(second.destroy());
+        final CompletionStage<?> destroyed = second.destroy();
+        // While the replicas erase, they refuse this acknowledgement at once.
+        cluster.runFor(Duration.ofMillis(300));
+        end.complete(null);
+        await(destroyed);
 
         cluster.await(delivered.get(0).whenLost(), SOON);
         assertThat(first.isClosed()).isTrue();
