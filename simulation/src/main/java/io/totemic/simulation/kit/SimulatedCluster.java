@@ -64,6 +64,8 @@ public final class SimulatedCluster {
     private final ClientNetwork clients = new ClientNetwork(this);
     private final WallClocks wallClocks = new WallClocks(this);
 
+    private long pausedUntilNs;
+
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
         this.seed = seed;
@@ -195,6 +197,7 @@ public final class SimulatedCluster {
 
     /** Suspends the node and its actors for this duration. Whatever arrives meanwhile waits. */
     public SimulatedCluster pause(final int node, final Duration duration) {
+        pausedUntilNs = Math.max(pausedUntilNs, run.nowNs() + duration.toNanos());
         return act(new Action.Pause(NodeId.of(node), duration.toNanos()));
     }
 
@@ -316,12 +319,17 @@ public final class SimulatedCluster {
      * they have left. Waits at most as long as this may take after the last fault.
      */
     public SimulatedCluster awaitOneRing() {
+        // A pause that is not over yet can still cause a ban.
+        runUntilOneRing(pausedUntilNs);
         // When a ban ends, it is prolonged if the node has stalled meanwhile, so the limit is taken again after it.
-        final long bannedUntilNs = run.trace().quarantinedUntilNs() + PROLONGATION_NOTICED_NS;
-        while (!isOneRing() && run.nowNs() < bannedUntilNs) {
+        runUntilOneRing(run.trace().quarantinedUntilNs() + PROLONGATION_NOTICED_NS);
+        return awaitOneRing(Duration.ofNanos(run.settleNs()));
+    }
+
+    private void runUntilOneRing(final long latestNs) {
+        while (!isOneRing() && run.nowNs() < latestNs) {
             proceed(run.nowNs() + LOOK_NS);
         }
-        return awaitOneRing(Duration.ofNanos(run.settleNs()));
     }
 
     private boolean isOneRing() {

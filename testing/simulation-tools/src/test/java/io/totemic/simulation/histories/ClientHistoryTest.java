@@ -28,4 +28,12 @@ final class ClientHistoryTest {
         assertThat(counts)
                 .containsKeys("grants", "locks lost", "calls done", "calls UNKNOWN", "faults: nodes of holders");
     }
+
+    @Test
+    void shouldAwaitANodeThatIsBannedForAPauseThatOutlastsTheFaults() {
+        Histories.drawn(HistoryKind.CLIENTS, OptionalInt.empty()).run(1983500433L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }
