@@ -16,7 +16,6 @@ import io.totemic.map.Subscription;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.Stored;
-import io.totemic.quorum.lease.core.Terms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The calls of clients that states are working on, with their deadlines. Part of the actor; answers come on any thread. */
+/** The calls of clients under way, with their deadlines. Part of the actor; answers come on any thread. */
 final class RunningCalls {
     private static final long TIMEOUT_MS = 5_000;
 

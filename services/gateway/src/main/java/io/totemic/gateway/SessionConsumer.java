@@ -117,7 +117,7 @@ final class SessionConsumer {
         return new Answer.Jobs(last, slots, jobs, lost);
     }
 
-    /** Completes with whether the job was acknowledged by this call, or for another ending whether it was still held. */
+    /** Tells whether this call has acknowledged the job, or for another ending whether it was still held. */
     synchronized CompletableFuture<Boolean> end(final Call.EndJob call) {
         final Delivery job = call.number() <= sentUpTo ? open.remove(call.number()) : null;
         if (job == null) {
@@ -139,7 +139,7 @@ final class SessionConsumer {
         return nowNs - askedAtNs >= Limits.SESSION_TIMEOUT.plus(Limits.WAIT_MAX).toNanos();
     }
 
-    /** Unless the end is planned, the jobs that the client may have begun lose an attempt: one of them may have killed it. */
+    /** An unplanned end costs the jobs that were sent an attempt, since one of them may have killed the client. */
     synchronized void stop(final boolean isPlanned) {
         isStopped = true;
         consumption.close();

@@ -79,8 +79,8 @@ final class States {
     }
 
     /**
-     * Why an open state is given no calls now: they would end as unknown if it did not serve in time. A map says by itself
-     * whether it has sent a call.
+     * Why an open state is given no calls now: they would end as unknown if it did not serve in time. A map says by
+     * itself whether it has sent a call.
      */
     Optional<String> obstacleOf(final StateName state) {
         return switch (state.kind()) {

@@ -21,8 +21,8 @@ public final class Due {
     }
 
     /**
-     * After this time, rounded up to whole seconds: never earlier, and up to 2 s later. No wall clock is read, and the time
-     * in which the queue does not serve is not counted. A negative time means at once.
+     * After this time, rounded up to whole seconds: never earlier, and up to 2 s later. No wall clock is read, and the
+     * time in which the queue does not serve is not counted. A negative time means at once.
      */
     public static Due after(final Duration delay) {
         return delay.isNegative() ? NOW : new Due(Seconds.of(delay, "the delay"), null);

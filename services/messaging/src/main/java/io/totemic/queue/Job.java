@@ -23,14 +23,15 @@ public interface Job<T> {
     int attempt();
 
     /**
-     * The instant of {@link Due#at}, or the occurrence of a schedule. For other jobs it is the time of the {@code put} plus
-     * any delay, by the clock of the node that took that call.
+     * The instant of {@link Due#at}, or the occurrence of a schedule. For other jobs it is the time of the {@code put}
+     * plus any delay, by the clock of the node that took that call.
      */
     Instant due();
 
     /**
-     * How many occurrences after {@link #due} were missed too, and get no run of their own. If a timer of one second is due
-     * at 12:00:00 and has skipped 3, its next run is due at 12:00:04. For a cron expression, the count ends at 1 000.
+     * How many occurrences after {@link #due} were missed too, and get no run of their own. If a timer of one second is
+     * due at 12:00:00 and has skipped 3, its next run is due at 12:00:04. For a cron expression, the count ends at 1
+     * 000.
      */
     long skipped();
 

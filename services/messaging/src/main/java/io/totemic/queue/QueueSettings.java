@@ -56,8 +56,8 @@ public final class QueueSettings<T> {
     }
 
     /**
-     * A copy with another size beyond which this node's new jobs fail as {@code FULL}. A job counts its encoded value and
-     * about 280 bytes, also while it is dead.
+     * A copy with another size beyond which this node's new jobs fail as {@code FULL}. A job counts its encoded value
+     * and about 280 bytes, also while it is dead.
      *
      * @throws IllegalArgumentException unless it is 1 byte to 1 GiB
      */

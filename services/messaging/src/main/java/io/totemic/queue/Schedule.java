@@ -36,8 +36,8 @@ public final class Schedule {
      * By a cron expression with five fields as in a crontab, or with six as in Spring, where seconds come first. For
      * example, {@code 0 6 * * MON-FRI} is 06:00 on working days. {@link WorkQueue#repeat} refuses a wrong expression.
      *
-     * <p>A time that summer time skips is due at the change, and a time that comes twice is due once. Only an expression
-     * with {@code *} as its hour runs through both changes at its usual rate.
+     * <p>A time that summer time skips is due at the change, and a time that comes twice is due once. Only an
+     * expression with {@code *} as its hour runs through both changes at its usual rate.
      */
     public static Schedule cron(final String expression, final ZoneId zone) {
         return new Schedule("cron " + zone.getId() + " " + expression.strip().replaceAll("\\s+", " "));

@@ -56,8 +56,8 @@ public interface WorkQueue<T> extends AutoCloseable {
     CompletionStage<Boolean> put(String id, T value, Due due);
 
     /**
-     * Adds a job that becomes ready at each occurrence of the schedule, until it is cancelled. Every instance may call this
-     * at its start. A different value or schedule replaces that of the repeated job with this id.
+     * Adds a job that becomes ready at each occurrence of the schedule, until it is cancelled. Every instance may call
+     * this at its start. A different value or schedule replaces that of the repeated job with this id.
      *
      * @return false if nothing was changed, because the job is so already, or a job that is not repeated has the id
      */
@@ -79,8 +79,8 @@ public interface WorkQueue<T> extends AutoCloseable {
     CompletionStage<JobCounts> counts();
 
     /**
-     * Has up to {@code slots} jobs handled at a time in this process. After the subscription is closed, running handlers
-     * finish as usual.
+     * Has up to {@code slots} jobs handled at a time in this process. After the subscription is closed, running
+     * handlers finish as usual.
      *
      * @throws IllegalArgumentException unless {@code slots} is 1 to 1 024
      * @throws IllegalStateException if the queue is closed, or has too many consumers in this process
@@ -103,8 +103,8 @@ public interface WorkQueue<T> extends AutoCloseable {
     boolean isClosed();
 
     /**
-     * Refuses further calls, and returns at once. Running handlers have 3 s to finish. After that their jobs go to other
-     * consumers, which costs them no attempt.
+     * Refuses further calls, and returns at once. Running handlers have 3 s to finish. After that their jobs go to
+     * other consumers, which costs them no attempt.
      */
     @Override
     void close();

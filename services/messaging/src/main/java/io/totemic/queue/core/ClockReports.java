@@ -38,8 +38,8 @@ public record ClockReports(TreePMap<NodeId, Reading> byNode, int majority) {
     }
 
     /**
-     * About the time at this sequence number. A slow clock must not move it either, so it is the median of three or more
-     * later reports. Fewer reports count only if they agree.
+     * About the time at this sequence number. A slow clock must not move it either, so it is the median of three or
+     * more later reports. Fewer reports count only if they agree.
      */
     OptionalLong estimateAfter(final long sequence) {
         final long[] later = sortedSince(sequence);

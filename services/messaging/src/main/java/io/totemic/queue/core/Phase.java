@@ -14,7 +14,7 @@ public enum Phase {
     STARTING,
     /** A repeated job that waits for a replica to compute its next instant. The rank is a sequence number. */
     UNPLANNED,
-    /** A repeated job that was due at that instant, when the queue had no consumer. Later occurrences may yet join it. */
+    /** A repeated job that was due at that instant, when there was no consumer. Later occurrences may join it. */
     PARKED,
     /** Waits for a free slot. The rank is the sequence number at which the job became ready. */
     READY,
