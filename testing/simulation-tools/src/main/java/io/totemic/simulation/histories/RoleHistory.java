@@ -44,7 +44,7 @@ final class RoleHistory implements History {
     private static final Duration REST = Duration.ofSeconds(3);
 
     /** Enough for the longest back-off, the delay, and all moves. */
-    private static final Duration SETTLED = Duration.ofSeconds(120);
+    private static final Duration SETTLED = Duration.ofMinutes(2);
 
     private static final int SHORT_PAUSE_MAX_MS = 1_000;
     private static final int LONG_PAUSE_MAX_MS = 6_000;
