@@ -116,6 +116,9 @@ final class TopicHistory implements History {
     }
 
     private void injectFaults() {
+        if (storage == Storage.LOSSY) {
+            leaveOnlyAStaleState();
+        }
         if (storage == Storage.IN_MEMORY) {
             final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
                     .with(variation)
@@ -126,6 +129,16 @@ final class TopicHistory implements History {
             new DurableFaults(cluster, this::obey, ledger::count, () -> storage == Storage.DURABLE)
                     .inject(FAULTS, new SideFaults(cluster, variation));
         }
+    }
+
+    /** Random faults seldom end all nodes that have the latest events, and spare one that has older ones. */
+    private void leaveOnlyAStaleState() {
+        ledger.count("faults: stale survivors");
+        final NodeSet stale = SimulatedCluster.nodes(anyNode());
+        final NodeSet others = cluster.all().minus(stale);
+        cluster.partition(stale, others).runFor(CALM.multipliedBy(2));
+        others.forEach(node -> cluster.crash(node.value()));
+        cluster.heal().start().awaitOneRing().runFor(CALM);
     }
 
     private void obey(final int node, final DurableClient.Order order) {
