@@ -127,7 +127,7 @@ final class TopicCodecs {
 
     private TopicCodecs() {}
 
-    private static byte[] headOf(final TopicState state) {
+    private static ByteBuffer headOf(final TopicState state) {
         final EventLog log = state.log();
         final int places = 3 + log.breaks().size();
         final ByteBuffer out =
@@ -138,7 +138,7 @@ final class TopicCodecs {
         put(out, state.last());
         put(out, log.floor()).putLong(log.removed()).putInt(log.breaks().size());
         log.breaks().forEach(place -> put(out, place));
-        return out.putInt(log.events().size()).array();
+        return out.putInt(log.events().size()).flip();
     }
 
     private static byte[] bytesOf(final StoredEvent event) {

@@ -24,9 +24,9 @@ final class QueueLoad {
     private final String value;
 
     /** Handlers that wait for their permit to finish, or permits that wait for a handler. One of the two is empty. */
-    private final Queue<CompletableFuture<CompletableFuture<Void>>> handlers = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Runnable>> handlers = new ArrayDeque<>();
 
-    private final Queue<CompletableFuture<Void>> permits = new ArrayDeque<>();
+    private final Queue<Runnable> permits = new ArrayDeque<>();
 
     QueueLoad(final List<WorkQueue<String>> queues, final String value) {
         this.queues = queues;
@@ -34,27 +34,27 @@ final class QueueLoad {
         // Handlers hold their jobs while the other queue has its turn.
         final Redelivery patient = Redelivery.DEFAULT.withAckWait(Duration.ofHours(1));
         queues.forEach(queue -> queue.consumeAsync(SLOTS, patient, job -> awaitPermit()
-                .thenAccept(permit -> job.whenAcknowledged().thenAccept(permit::complete))));
+                .thenAccept(permit -> job.whenAcknowledged().thenRun(permit))));
     }
 
-    private synchronized CompletionStage<CompletableFuture<Void>> awaitPermit() {
+    private synchronized CompletionStage<Runnable> awaitPermit() {
         if (!permits.isEmpty()) {
             return CompletableFuture.completedFuture(permits.remove());
         }
-        final CompletableFuture<CompletableFuture<Void>> handler = new CompletableFuture<>();
+        final CompletableFuture<Runnable> handler = new CompletableFuture<>();
         handlers.add(handler);
         return handler;
     }
 
     /** Lets one handler finish, and completes when its job is acknowledged. */
     private CompletionStage<Void> finishOne() {
-        final CompletableFuture<Void> permit = new CompletableFuture<>();
+        final CompletableFuture<Void> acknowledged = new CompletableFuture<>();
+        final Runnable permit = () -> acknowledged.complete(null);
         handlerFor(permit).ifPresent(handler -> handler.complete(permit));
-        return permit;
+        return acknowledged;
     }
 
-    private synchronized Optional<CompletableFuture<CompletableFuture<Void>>> handlerFor(
-            final CompletableFuture<Void> permit) {
+    private synchronized Optional<CompletableFuture<Runnable>> handlerFor(final Runnable permit) {
         if (handlers.isEmpty()) {
             permits.add(permit);
         }
