@@ -85,7 +85,7 @@ final class RoleLog {
         if (next == Stage.ACTIVE) {
             onActive(holder, work);
         } else if (before == Stage.ACTIVE) {
-            stoppedAt.put(work, cluster.now());
+            stoppedAt.putIfAbsent(work, cluster.now());
         }
     }
 
@@ -106,6 +106,7 @@ final class RoleLog {
                         || holder.calledAt(work).compareTo(stoppedAt.get(work)) <= 0,
                 "HandOver",
                 () -> work + " was released before " + holder + " was ready");
+        stoppedAt.remove(work);
     }
 
     long countIn(final Stage stage, final String work) {
@@ -121,7 +122,13 @@ final class RoleLog {
         int stopping = 0;
         for (final RoleHolder holder : holders) {
             final Map<String, Place> tokens = holder.tokens();
-            stopping += holder.load() - tokens.size();
+            // A move begins when the token is withdrawn, which is well before a slow onReleased returns.
+            for (final String work : model.workloads()) {
+                if (holder.stageOf(work) == Stage.ACTIVE && !tokens.containsKey(work)) {
+                    stopping++;
+                    stoppedAt.putIfAbsent(work, cluster.now());
+                }
+            }
             tokens.forEach((work, token) -> {
                 expect(
                         users.merge(work, 1, Integer::sum) <= model.actives(),
