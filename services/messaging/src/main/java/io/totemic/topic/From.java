@@ -37,8 +37,8 @@ public sealed interface From {
 
     /**
      * With the event that follows this place, or with a gap if that event is gone or the place is older than the topic.
-     * A place that the topic has not reached must be of another topic or cluster: the subscriber then gets a gap, and all
-     * retained events.
+     * A place that the topic has not reached must be of another topic or cluster: the subscriber then gets a gap, and
+     * all retained events.
      */
     static From after(final Place place) {
         return new After(place);

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
- * The {@link Topic} of a node, which holds a replica of it. Open it on each node that is no keeper when the node starts.
- * Its subscribers read that replica, so they cost no messages.
+ * The {@link Topic} of a node, which holds a replica of it. Open it on each node that is no keeper when the node
+ * starts. Its subscribers read that replica, so they cost no messages.
  */
 public final class ReplicatedTopic<T> implements Topic<T> {
     private static final int NAME_BYTES_MAX = 114;
@@ -89,8 +89,8 @@ public final class ReplicatedTopic<T> implements Topic<T> {
     }
 
     /**
-     * Closes the topic on this node. New calls fail at once, and pending ones after a second at most. Completes when the
-     * replica has handed over and stopped.
+     * Closes the topic on this node. New calls fail at once, and pending ones after a second at most. Completes when
+     * the replica has handed over and stopped.
      */
     public CompletionStage<Done> closeAsync() {
         close();

@@ -10,8 +10,8 @@ import io.totemic.replicated.Place;
 import java.util.concurrent.Flow;
 
 /**
- * A {@link Topic} as a reactive stream. A subscriber that requests too slowly gets a gap, and holds up nobody. The stream
- * fails with {@link NotDoneException} when the topic is closed or destroyed.
+ * A {@link Topic} as a reactive stream. A subscriber that requests too slowly gets a gap, and holds up nobody. The
+ * stream fails with {@link NotDoneException} when the topic is closed or destroyed.
  */
 @DoNotImplement
 public interface TopicPublisher<T> extends Flow.Publisher<TopicEvent<T>> {

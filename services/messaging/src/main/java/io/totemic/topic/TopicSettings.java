@@ -24,8 +24,8 @@ import java.util.function.Function;
 /**
  * The type of a topic, and how much it retains.
  *
- * <p>The retention belongs to the topic, and is 16 MiB at first. A node that opens the topic with any of the three bounds
- * replaces all three, for all nodes. Settings without a bound leave the retention as it is.
+ * <p>The retention belongs to the topic, and is 16 MiB at first. A node that opens the topic with any of the three
+ * bounds replaces all three, for all nodes. Settings without a bound leave the retention as it is.
  */
 public final class TopicSettings<T> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -67,7 +67,8 @@ public final class TopicSettings<T> {
     }
 
     /**
-     * A copy that retains at most so many events. Subscribers read only what is retained, so allow for the longest burst.
+     * A copy that retains at most so many events. Subscribers read only what is retained, so allow for the longest
+     * burst.
      *
      * @throws IllegalArgumentException unless it is positive
      */
@@ -85,8 +86,8 @@ public final class TopicSettings<T> {
     }
 
     /**
-     * A copy that removes events of this age, which is rounded up to seconds. None is removed earlier. Time in which the
-     * topic does not serve is not counted.
+     * A copy that removes events of this age, which is rounded up to seconds. None is removed earlier. Time in which
+     * the topic does not serve is not counted.
      *
      * @throws IllegalArgumentException unless it is 1 s to 3650 days
      */

@@ -28,8 +28,8 @@ public interface TopicStore {
     CompletionStage<Void> destroy();
 
     /**
-     * Confirmed events, though perhaps not the latest. Completes on any thread. A failure with {@link Reason#REFUSED} is
-     * final; after any other, followers are told when to try again.
+     * Confirmed events, though perhaps not the latest. Completes on any thread. A failure with {@link Reason#REFUSED}
+     * is final; after any other, followers are told when to try again.
      */
     CompletableFuture<Page> read(From from, Bytes prefix);
 
