@@ -189,7 +189,7 @@ public final class Duties {
     private void review(final Duty duty) {
         final Optional<Seat> wanted = isDraining || refuses(duty) ? Optional.empty() : duty.seatOf(self);
         duty.isEnding |= refuses(duty)
-                || duty.requested.filter(seat -> isRelieved(duty, seat)).isPresent();
+                || (duty.requested.filter(seat -> isRelieved(duty, seat)).isPresent() && canStopNow(duty));
         if (duty.told != Told.ACTIVE && duty.requested.isPresent() && isInTheWay(duty, duty.requested.get(), wanted)) {
             out.add(new DutyEffect.Release(duty.workload));
             duty.requested = Optional.empty();
@@ -210,6 +210,11 @@ public final class Duties {
         } else {
             engaged.add(duty);
         }
+    }
+
+    /** A role that moves by plan keeps its token while it waits for its turn to be released. */
+    private boolean canStopNow(final Duty duty) {
+        return duty.told != Told.ACTIVE || lanes.hasRoomFor(duty, Lane.STOP);
     }
 
     /** Whether this node is to hand the seat over, and its successor is the next in the queue. */

@@ -48,12 +48,19 @@ final class Lanes {
 
     /** Returns whether the call may begin. Otherwise {@link #admit} offers the duty again. */
     boolean enter(final Duty duty, final Lane lane, final Method method) {
-        if (!hasRoom(lane)) {
-            waiting.get(lane).add(duty);
+        if (!hasRoomFor(duty, lane)) {
             return false;
         }
         running.put(duty, new Running(lane, method, ticks + timeoutTicks));
         return true;
+    }
+
+    /** Like {@link #enter}, but no call begins. */
+    boolean hasRoomFor(final Duty duty, final Lane lane) {
+        if (!hasRoom(lane)) {
+            waiting.get(lane).add(duty);
+        }
+        return hasRoom(lane);
     }
 
     /** Returns the method that has returned. */

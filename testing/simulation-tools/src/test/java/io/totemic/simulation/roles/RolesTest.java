@@ -315,4 +315,19 @@ final class RolesTest {
     private static List<String> numbered(final int count) {
         return IntStream.range(0, count).mapToObj(each -> "w" + each).toList();
     }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldKeepTheTokensOfRolesThatWaitForTheirTurnInADrain(final SimulatedCluster cluster) {
+        final ServicePerNode<Application> all = start(
+                cluster, IntStream.range(0, 30).mapToObj(number -> "w" + number).toList(), PAIR);
+        all.on(1).isBlocked = true;
+
+        final CompletionStage<?> drained = all.on(1).roles.drain();
+        cluster.runFor(STARTED);
+        assertThat(loads(cluster, all)).containsExactly(6, 10, 10);
+
+        all.on(1).unblock();
+        cluster.await(drained, STARTED);
+        assertThat(loads(cluster.runFor(SOON), all)).containsExactly(0, 15, 15);
+    }
 }
