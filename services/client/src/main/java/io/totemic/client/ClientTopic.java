@@ -35,6 +35,9 @@ final class ClientTopic implements TopicStore {
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
+    /** A start that was given up would be read again behind the events that this client has published since. */
+    private static final Duration START_WITHIN = Duration.ofDays(200);
+
     /** What a read counts in a batch, which bounds the pages in one response. */
     private static final int READ_BYTES = 32 * 1024;
 
@@ -111,7 +114,8 @@ final class ClientTopic implements TopicStore {
 
     private void send(final Lane lane, final Query query, final CompletableFuture<Page> page) {
         // Each subscriber has one read at most, so these need no other bound.
-        final var terms = new MapStore.Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
+        final var terms = new MapStore.Terms(
+                calls.loop.nowNs() + (query.from instanceof From.Now ? START_WITHIN : READ_WITHIN).toNanos(), true);
         final Place after = query.from instanceof From.After given ? given.place() : null;
         final boolean isFromNow = query.from instanceof From.Now;
         final Lane.Draft draft = (session, ms) ->

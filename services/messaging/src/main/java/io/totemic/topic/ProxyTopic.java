@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 
 /** The replica of a topic on this node, as bytes, for its application and for the clients that it acts for. */
@@ -45,6 +46,7 @@ public final class ProxyTopic implements TopicStore {
     private final Optional<Retention> wanted;
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
+    private final AtomicBoolean isWakeDue = new AtomicBoolean();
     private final OpenReplica<TopicState, TopicCommand, TopicResult> replica;
 
     /** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
@@ -198,9 +200,20 @@ public final class ProxyTopic implements TopicStore {
                     if (answer instanceof ReplicatedStateMachine.Done<TopicState> latest) {
                         return Page.of(latest.result(), after, prefix);
                     }
+                    wakeAfterRoundTrip();
                     throw Refusals.failure(answer, Role.CATCHING_UP);
                 })
                 .toCompletableFuture();
+    }
+
+    /** A read also fails while the replica is only busy, and on a quiet topic nothing else would have it repeated. */
+    private void wakeAfterRoundTrip() {
+        if (obstacle().isEmpty() && !isWakeDue.getAndSet(true)) {
+            replica.service().submit(Draft.of(new TopicCommand.FindEnd()), answer -> {
+                isWakeDue.set(false);
+                tellFollowers();
+            });
+        }
     }
 
     private static Place startOf(final From from, final TopicState state) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
@@ -214,5 +215,34 @@ final class SimulatedTopicTest {
         cluster.crash(1).runFor(A_WHILE).await(writer.publish("", "b"), A_WHILE);
         cluster.runFor(Duration.ofMillis(50));
         assertThat(told).containsOnly(List.of("a", "b"));
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldGiveAClientWhatItPublishesWhileItsSubscriptionWaitsForLong(final SimulatedCluster given) {
+        cluster = given.keepOn(3).start().awaitOneRing();
+        one = open(1, DURABLE);
+        final Topic<String> topic = ofClient(1);
+        final List<String> told = listen(topic, From.now(), "");
+        cluster.runFor(A_WHILE);
+        IntStream.range(0, 300).forEach(any -> topic.publish("", "a"));
+
+        cluster.runFor(A_WHILE);
+        two = open(2, DURABLE);
+        cluster.runFor(A_WHILE);
+
+        assertThat(told).hasSize(300).containsOnly("a");
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldReadAgainOnAQuietTopicWhoseNodeWasBusy(final SimulatedCluster given) {
+        start(given, DURABLE.withMaxBytes(1_000));
+        publish(one, "a");
+        // These fill the room for pending calls, and add no event.
+        IntStream.range(0, 17).forEach(any -> one.publish("", "x".repeat(1_000_000)));
+
+        final List<String> told = listen(one, From.after(new Place(Long.MAX_VALUE, 1)), "");
+        cluster.runFor(A_WHILE);
+
+        assertThat(told).containsExactly("gap", "a");
     }
 }
