@@ -40,6 +40,7 @@ public final class Application {
     private final Totemic totemic;
     private final ReplicatedMap<String, String> map;
     private final Locks locks;
+    private NewTypes newTypes;
 
     private Application(final File configFile) {
         this.configFile = configFile;
@@ -99,6 +100,8 @@ public final class Application {
                 case "BEGIN" ->
                     await(totemic.replicas().begin("totemic.map/settings")).toString();
                 case "LOAD" -> load();
+                case "NEW" -> newTypes().status();
+                case "JOB" -> newTypes().put(words[1]);
                 default -> throw Child.unknown(words);
             };
         } catch (final CompletionException refused) {
@@ -120,6 +123,13 @@ public final class Application {
         }
         held.close();
         return true;
+    }
+
+    private NewTypes newTypes() {
+        if (newTypes == null) {
+            newTypes = new NewTypes(totemic);
+        }
+        return newTypes;
     }
 
     private String load() {

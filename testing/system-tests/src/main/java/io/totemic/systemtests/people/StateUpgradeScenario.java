@@ -116,9 +116,13 @@ public final class StateUpgradeScenario extends Scenario {
                 site.stop(node, END_LIMIT_S);
                 killDuringMigration(site, node, current);
                 start(site, node, current);
+                // The new release also opens a queue, a topic and roles, which must not hold up the deployment.
+                site.await(site.call(node, "NEW"), "ready true, active true");
                 checkLinks(hosts, site);
                 cutHolders(hosts, site, node);
             }
+            site.expect(site.call(1, "JOB first"), "queued");
+            site.await(site.call(2, "NEW"), "heard [first]");
             claimOneIdentity(site);
             site.killAll();
             site.startApplications(1, 2, 3);
