@@ -49,6 +49,9 @@ final class ClientCallsTarget implements FuzzTarget {
                 """.getBytes(StandardCharsets.UTF_8), """
                 [{"call":"publish","topic":"t","create":true,"key":"k","value":7},
                  {"call":"read-events","topic":"t","prefix":"k","after":"00000000000000010000000000000002"},
+                 {"call":"put-job","queue":"q","id":"a","value":7,"schedule":"every PT1S"},
+                 {"call":"consume","queue":"q","session":"s","consumer":1,"slots":2},
+                 {"call":"end-job","session":"s","consumer":1,"number":1,"ending":"FAILED","error":"e"},
                  {"call":"watch-topic","session":"s","id":1,"topic":"t"}]
                 """.getBytes(StandardCharsets.UTF_8));
     }

@@ -18,6 +18,7 @@ import io.totemic.queue.QueueTarget;
 import io.totemic.quorum.core.TallyTarget;
 import io.totemic.replicated.BackupTarget;
 import io.totemic.replicated.core.ReplicaTarget;
+import io.totemic.roles.core.RoleTarget;
 import io.totemic.topic.TopicTargets;
 import io.totemic.totem.core.BarrierTarget;
 import io.totemic.totem.core.PacketTarget;
@@ -67,6 +68,7 @@ public final class FuzzTargets {
         targets.put("map-state", MapTargets::states);
         targets.put("map-numbered", MapTargets::numberedCommands);
         targets.put("map-sessions", MapTargets::sessions);
+        targets.put("roles", RoleTarget::new);
         targets.put("queue", QueueTarget::new);
         targets.put("topic-command", TopicTargets::commands);
         targets.put("topic-result", TopicTargets::results);
