@@ -40,7 +40,7 @@ import java.util.Objects;
  *             sent at i64
  * 2 cancel    id text
  * 3 retry     id text
- * 4 offer     consumer i64, slots i32, is leaving u8, policy
+ * 4 offer     consumer i64, slots i32, seen slots i32, is leaving u8, policy
  * 5 withdraw  consumer i64
  * 6 settle    list of: id text, place, ending u8, error text
  * 7 extend    id text, place, ticks i32
@@ -131,6 +131,7 @@ final class QueueCodecs {
             out.write(OFFER);
             out.writeLong(offer.consumer());
             out.writeInt(offer.slots());
+            out.writeInt(offer.seenSlots());
             out.writeBoolean(offer.isLeaving());
             writePolicy(offer.policy(), out);
         } else if (command instanceof QueueCommand.Withdraw withdraw) {
@@ -171,7 +172,8 @@ final class QueueCodecs {
                         in.readLong());
             case CANCEL -> new QueueCommand.Cancel(in.readUTF());
             case RETRY -> new QueueCommand.Retry(in.readUTF());
-            case OFFER -> new QueueCommand.Offer(in.readLong(), in.readInt(), in.readBoolean(), readPolicy(in));
+            case OFFER ->
+                new QueueCommand.Offer(in.readLong(), in.readInt(), in.readInt(), in.readBoolean(), readPolicy(in));
             case WITHDRAW -> new QueueCommand.Withdraw(in.readLong());
             case SETTLE ->
                 new QueueCommand.Settle(readList(

@@ -65,7 +65,7 @@ final class QueueStateTest {
         }
 
         assertThat(seen).containsExactly(Phase.values());
-        assertThat(checksum.getValue()).isEqualTo(957_289_741L);
+        assertThat(checksum.getValue()).isEqualTo(2701639506L);
     }
 
     private static void assertConsistent(final QueueState state) {
@@ -116,6 +116,7 @@ final class QueueStateTest {
                 new QueueCommand.Offer(
                         random.nextInt(2),
                         random.nextInt(4),
+                        random.nextInt(3),
                         random.nextBoolean(),
                         new RetryPolicy(1, 2, random.nextInt(2), 3));
             case 3 -> new QueueCommand.Withdraw(random.nextInt(2));

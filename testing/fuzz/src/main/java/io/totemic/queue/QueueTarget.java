@@ -39,7 +39,7 @@ public final class QueueTarget implements FuzzTarget {
             new QueueCommand.Put(new NewJob("a", VALUE, 0, null, null), 9_000, 0, 5),
             new QueueCommand.Put(new NewJob("b", VALUE, 0, null, "every PT1S"), 9_000, 0, 5),
             new QueueCommand.Put(new NewJob(null, VALUE, 0, 99L, null), 9_000, 1, 5),
-            new QueueCommand.Offer(1, 2, false, RetryPolicy.DEFAULT),
+            new QueueCommand.Offer(1, 2, 0, false, RetryPolicy.DEFAULT),
             new QueueCommand.ReportClock(7, 1),
             new QueueCommand.Plan(List.of(new QueueCommand.Occurrence("b", 1, 9))),
             new QueueCommand.Extend(CLAIM, 3),

@@ -21,8 +21,13 @@ public sealed interface QueueCommand {
     /** Makes a dead job ready. */
     record Retry(String id) implements QueueCommand {}
 
-    /** A consumer of the sender takes so many jobs at a time. The end of one that is leaving costs no attempt. */
-    record Offer(long consumer, int slots, boolean isLeaving, RetryPolicy policy) implements QueueCommand {}
+    /**
+     * A consumer of the sender takes so many jobs at a time. The end of one that is leaving costs no attempt.
+     *
+     * @param seenSlots those in the state that the sender saw. Slots that lost claims have taken since then stay taken.
+     */
+    record Offer(long consumer, int slots, int seenSlots, boolean isLeaving, RetryPolicy policy)
+            implements QueueCommand {}
 
     /** Removes a consumer of the sender, and takes its jobs back. */
     record Withdraw(long consumer) implements QueueCommand {}

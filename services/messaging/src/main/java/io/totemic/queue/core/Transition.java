@@ -234,9 +234,10 @@ public final class Transition {
 
     private void offer(final ConsumerId id, final QueueCommand.Offer offer) {
         final StoredConsumer before = consumers.byId().get(id);
+        final int takenSince = before == null ? 0 : Math.max(0, offer.seenSlots() - before.slots());
         consumers = consumers.with(new StoredConsumer(
                 id,
-                offer.slots(),
+                Math.max(0, offer.slots() - takenSince),
                 offer.isLeaving(),
                 offer.policy(),
                 before == null ? 0 : before.servedAt(),

@@ -115,7 +115,8 @@ public final class Worker {
         }
         return stored != null && stored.slots() == offered && stored.isLeaving() == isClosed
                 ? Optional.empty()
-                : Optional.of(new QueueCommand.Offer(number, offered, isClosed, policy));
+                : Optional.of(
+                        new QueueCommand.Offer(number, offered, stored == null ? 0 : stored.slots(), isClosed, policy));
     }
 
     /** Other nodes may have given the jobs to other consumers. */

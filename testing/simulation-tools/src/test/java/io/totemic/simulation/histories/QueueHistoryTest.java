@@ -27,4 +27,13 @@ final class QueueHistoryTest {
 
         assertThat(counts).containsKeys("deliveries", "claims lost", "puts UNKNOWN", "blackouts", "faults: partitions");
     }
+
+    /** An offer had crossed a cancellation, so a consumer got a job too many and gave it back. */
+    @Test
+    void shouldOfferNoSlotThatALostJobHasTakenMeanwhile() {
+        Histories.drawn(HistoryKind.QUEUE, OptionalInt.empty()).run(1212000038L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }
