@@ -42,7 +42,7 @@ final class KeepersStory {
     /** For a child, which finds the tokens in its working directory. */
     static AccessSettings access() {
         return new AccessSettings(
-                Optional.empty(), Optional.of(Path.of(OPERATOR_TOKEN)), false, Optional.of(Path.of(CLIENT_TOKEN)));
+                Optional.empty(), Optional.of(Path.of(OPERATOR_TOKEN)), true, Optional.of(Path.of(CLIENT_TOKEN)));
     }
 
     void tell() throws IOException, InterruptedException {

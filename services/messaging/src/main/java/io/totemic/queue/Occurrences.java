@@ -17,6 +17,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -69,12 +70,28 @@ sealed interface Occurrences {
         private static final int CRONTAB_FIELDS = 5;
         private static final int HOUR_FROM_END = 4;
         private static final int COUNT_MAX = 1_000;
+        private static final Map<String, String> NICKNAMES = Map.of(
+                "@hourly",
+                "0 * * * *",
+                "@daily",
+                "0 0 * * *",
+                "@midnight",
+                "0 0 * * *",
+                "@weekly",
+                "0 0 * * 0",
+                "@monthly",
+                "0 0 1 * *",
+                "@yearly",
+                "0 0 1 1 *",
+                "@annually",
+                "0 0 1 1 *");
         private static final CronParser CRONTAB =
                 new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
         private static final CronParser SPRING =
                 new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.SPRING53));
 
-        static ByCalendar parse(final String expression, final ZoneId zone) {
+        static ByCalendar parse(final String text, final ZoneId zone) {
+            final String expression = NICKNAMES.getOrDefault(text, text);
             final String[] fields = expression.split(" ", -1);
             if (fields.length != CRONTAB_FIELDS && fields.length != CRONTAB_FIELDS + 1) {
                 throw new IllegalArgumentException(

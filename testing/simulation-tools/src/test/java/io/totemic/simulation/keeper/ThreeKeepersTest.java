@@ -87,7 +87,10 @@ final class ThreeKeepersTest {
         kept.budget(1, 16);
         final Keeper keeper = kept.keeper(1);
 
-        assertThat(keeper.keep("orders")).get().asString().contains("totemic.map/ or totemic.locks/");
+        assertThat(keeper.keep("orders"))
+                .get()
+                .asString()
+                .contains("totemic.map/ or totemic.queue/ or totemic.topic/ or totemic.locks/");
         assertThat(keeper.keep(MAP + "x".repeat(200))).get().asString().contains("too long");
         IntStream.range(0, 128)
                 .forEach(number -> assertThat(keeper.keep(MAP + number)).isEmpty());
