@@ -63,14 +63,17 @@ public abstract class EntryCommand implements Callable<Integer> {
         return builder.existingMapsOnly();
     }
 
-    abstract int run(SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException;
+    abstract int run(TotemicClient client) throws ExecutionException, InterruptedException;
+
+    final SharedMap<String, byte[]> mapOf(final TotemicClient client) {
+        return client.map(name, PlainPayloads.codecOf(PayloadType.of(String.class)), PayloadCodec.BYTES);
+    }
 
     @Override
     public final Integer call() throws InterruptedException {
         try (TotemicClient client =
                 prepare(servers.builder(specification.commandLine())).connect()) {
-            final int status =
-                    run(client.map(name, PlainPayloads.codecOf(PayloadType.of(String.class)), PayloadCodec.BYTES));
+            final int status = run(client);
             return System.out.checkError() ? ExitStatus.FAILED : status;
         } catch (final IllegalArgumentException wrong) {
             return fail(ExitStatus.USAGE, wrong);
@@ -126,7 +129,8 @@ public abstract class EntryCommand implements Callable<Integer> {
         private boolean isJson;
 
         @Override
-        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+        int run(final TotemicClient client) throws ExecutionException, InterruptedException {
+            final SharedMap<String, byte[]> map = mapOf(client);
             if (isPrefix) {
                 new TreeMap<>(await(map.read()).startingWith(key))
                         .forEach((each, entry) -> print(Values.lineOf(each, Optional.of(entry))));
@@ -183,8 +187,8 @@ public abstract class EntryCommand implements Callable<Integer> {
         }
 
         @Override
-        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
-            await(map.put(key, payload, lifetime));
+        int run(final TotemicClient client) throws ExecutionException, InterruptedException {
+            await(mapOf(client).put(key, payload, lifetime));
             return ExitStatus.OK;
         }
     }
@@ -195,8 +199,8 @@ public abstract class EntryCommand implements Callable<Integer> {
         private String key;
 
         @Override
-        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
-            return await(map.remove(key)) ? ExitStatus.OK : ABSENT;
+        int run(final TotemicClient client) throws ExecutionException, InterruptedException {
+            return await(mapOf(client).remove(key)) ? ExitStatus.OK : ABSENT;
         }
     }
 
@@ -211,7 +215,8 @@ public abstract class EntryCommand implements Callable<Integer> {
         private boolean isPrefix;
 
         @Override
-        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+        int run(final TotemicClient client) throws ExecutionException, InterruptedException {
+            final SharedMap<String, byte[]> map = mapOf(client);
             await(map.get(key));
             final CompletableFuture<Void> readerGone = new CompletableFuture<>();
             final BiConsumer<String, Optional<Entry<byte[]>>> show = (each, entry) -> {
@@ -240,17 +245,34 @@ public abstract class EntryCommand implements Callable<Integer> {
         }
     }
 
-    @Command(name = "destroy", description = "Erase a map on all nodes.")
+    @Command(name = "destroy", description = "Erase a map, queue or topic on all nodes.")
     public static final class Destroy extends EntryCommand {
-        @Option(names = "--accept-data-loss", required = true, arity = "0", description = "All entries are lost.")
+
+        @Option(
+                names = "--kind",
+                paramLabel = "KIND",
+                description = "What MAP names: map (the default), queue or topic.")
+        private String kind = "map";
+
+        @Option(names = "--accept-data-loss", required = true, arity = "0", description = "All of its content is lost.")
         private boolean isAccepted;
 
         @Override
-        int run(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+        int run(final TotemicClient client) throws ExecutionException, InterruptedException {
             if (!isAccepted) {
                 throw new IllegalArgumentException("destroy needs --accept-data-loss");
             }
-            await(map.destroy());
+            final CompletionStage<?> erased =
+                    switch (kind) {
+                        case "map" -> mapOf(client).destroy();
+                        case "queue" ->
+                            client.queue(super.name, PayloadCodec.BYTES).destroy();
+                        case "topic" ->
+                            client.topic(super.name, PayloadCodec.BYTES).destroy();
+                        default ->
+                            throw new IllegalArgumentException("--kind is " + kind + ", must be map, queue or topic");
+                    };
+            await(erased);
             return ExitStatus.OK;
         }
     }

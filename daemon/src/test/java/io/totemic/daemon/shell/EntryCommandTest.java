@@ -6,7 +6,10 @@ package io.totemic.daemon.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.queue.WorkQueue;
+import io.totemic.topic.Topic;
 import java.io.BufferedReader;
 import java.nio.file.Path;
 import java.util.Map;
@@ -69,5 +72,21 @@ final class EntryCommandTest {
         assertThat(shell.run("data destroy --accept-data-loss hosts")).isEqualTo(new Shell.Result(0, "", ""));
         assertThat(watch.waitFor()).isEqualTo(1);
         assertThat(shell.run("data get hosts web/1").errors()).contains("does not exist");
+    }
+
+    @Test
+    void shouldDestroyOnlyTheKindThatIsNamed() throws Exception {
+        final WorkQueue<String> queue = shell.client.queue("mails", String.class);
+        final Topic<String> topic = shell.client.topic("mails", String.class);
+        queue.put("a", "hello").toCompletableFuture().join();
+        topic.publish("a", "hello").toCompletableFuture().join();
+
+        assertThat(shell.run("data destroy --accept-data-loss mails").errors()).contains("does not exist");
+        assertThat(shell.run("data destroy --accept-data-loss --kind queue mails"))
+                .isEqualTo(new Shell.Result(0, "", ""));
+        assertThatThrownBy(queue.put("b", "hello").toCompletableFuture()::join).hasMessageContaining("does not exist");
+        assertThat(shell.run("data destroy --accept-data-loss --kind topic mails"))
+                .isEqualTo(new Shell.Result(0, "", ""));
+        assertThatThrownBy(topic.lastPlace().toCompletableFuture()::join).hasMessageContaining("does not exist");
     }
 }
