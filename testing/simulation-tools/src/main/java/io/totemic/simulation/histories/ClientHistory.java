@@ -73,6 +73,7 @@ final class ClientHistory implements History {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
+    private final ClientFaults clientFaults;
     private final List<ClientProcess> all = new ArrayList<>();
     private final List<ClientProcess> living = new ArrayList<>();
     private final Map<Integer, Operation<MapMachine.Change, Long>> operations = new TreeMap<>();
@@ -87,6 +88,7 @@ final class ClientHistory implements History {
     ClientHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
         random = cluster.random().split();
+        clientFaults = new ClientFaults(random, CLIENT_PAUSE_MAX_MS, 3);
         variation = Variation.plain(cluster.all().size());
     }
 
@@ -132,10 +134,7 @@ final class ClientHistory implements History {
     }
 
     private ClientProcess startClient() {
-        final int size = cluster.all().size();
-        final int first = random.nextInt(size);
-        final SimulatedClient client = cluster.client(
-                IntStream.range(0, size).map(i -> 1 + (first + i) % size).toArray());
+        final SimulatedClient client = clientFaults.start(cluster);
         client.drift(DRIFT_MAX_PER_MILLE * random.nextInt(-1, 2));
         final ClientProcess process = new ClientProcess(this, cluster, client, "client " + all.size());
         all.add(process);
@@ -180,25 +179,19 @@ final class ClientHistory implements History {
 
     private void injectFault(final ClientProcess process) {
         count("faults: of clients");
-        switch (random.nextInt(7)) {
-            case 0 -> process.pause(Duration.ofMillis(random.nextInt(CLIENT_PAUSE_MAX_MS)));
-            case 1 -> process.client.cutOff();
-            case 2 -> process.client.delay(Duration.ofMillis(random.nextInt(3_000)));
-            case 3 -> {
-                end(process);
-                startClient();
-            }
-            default -> living.forEach(each -> each.client.heal());
-        }
+        clientFaults.inject(
+                process.client,
+                process::pause,
+                () -> {
+                    end(process);
+                    startClient();
+                },
+                () -> living.forEach(each -> each.client.heal()));
     }
 
     private void end(final ClientProcess process) {
         living.remove(process);
-        if (process.client.isRunning() && random.nextBoolean()) {
-            process.client.totemic().closeAsync();
-        } else {
-            process.client.kill();
-        }
+        clientFaults.closeOrKill(process.client);
     }
 
     /** Also asks clients that are paused or dead, because they could have asked just before. */

@@ -100,6 +100,7 @@ final class QueueHistory implements History {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
+    private final ClientFaults clientFaults;
     private final WallClocks clocks;
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final Set<String> mistakes = new LinkedHashSet<>();
@@ -115,6 +116,7 @@ final class QueueHistory implements History {
     QueueHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
         random = cluster.random().split();
+        clientFaults = new ClientFaults(random, 2 * PAUSE_MAX_MS, 2);
         clocks = cluster.wallClocks();
         variation = Variation.plain(cluster.all().size());
     }
@@ -173,31 +175,22 @@ final class QueueHistory implements History {
     }
 
     private void startClient() {
-        final int size = cluster.all().size();
-        final int first = random.nextInt(size);
-        final SimulatedClient client = cluster.client(
-                IntStream.range(0, size).map(i -> 1 + (first + i) % size).toArray());
+        final SimulatedClient client = clientFaults.start(cluster);
         clients.add(client);
         users.put("client " + users.size(), new User(client.totemic().queue(NAME, String.class), client::isRunning));
     }
 
     private void injectFault(final SimulatedClient client) {
         count("faults: of clients");
-        switch (random.nextInt(6)) {
-            case 0 -> client.pause(Duration.ofMillis(random.nextInt(2 * PAUSE_MAX_MS)));
-            case 1 -> client.cutOff();
-            case 2 -> client.delay(Duration.ofMillis(random.nextInt(3_000)));
-            case 3 -> {
-                clients.remove(client);
-                if (client.isRunning() && random.nextBoolean()) {
-                    client.totemic().closeAsync();
-                } else {
-                    client.kill();
-                }
-                startClient();
-            }
-            default -> client.heal();
-        }
+        clientFaults.inject(
+                client,
+                client::pause,
+                () -> {
+                    clients.remove(client);
+                    clientFaults.closeOrKill(client);
+                    startClient();
+                },
+                client::heal);
     }
 
     private WorkQueue<String> first() {
