@@ -4,37 +4,35 @@
  */
 package io.totemic.queue;
 
+import static io.totemic.messaging.Fields.readBytes;
+import static io.totemic.messaging.Fields.readList;
+import static io.totemic.messaging.Fields.readPlace;
+import static io.totemic.messaging.Fields.require;
+import static io.totemic.messaging.Fields.writeBytes;
+import static io.totemic.messaging.Fields.writeList;
+import static io.totemic.messaging.Fields.writePlace;
+
 import io.totemic.PayloadCodec;
-import io.totemic.UnreadableMessageException;
-import io.totemic.map.core.Bytes;
+import io.totemic.messaging.Fields;
 import io.totemic.queue.core.Ending;
 import io.totemic.queue.core.JobClaim;
 import io.totemic.queue.core.NewJob;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.RetryPolicy;
-import io.totemic.replicated.Place;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
 /**
  * The commands and results of a queue, as they are sent and stored. Big-endian. Each begins with its format, u8 = 1,
- * and its type, u8. Further bytes are ignored.
+ * and its type, u8. Further bytes are ignored. {@link Fields} has the rest of the notation.
  *
  * <pre>
  * text      as DataOutput.writeUTF; a text? is empty if it is absent
- * bytes     length i32, content
- * place     life i64, index i64
  * policy    ack wait i32, attempts i32, first back-off i32, longest back-off i32
- * list      number i32, items
  *
  * 1 put       id text?, bytes, delay i32, has instant u8, then that i64, schedule text?, limit i64, spare ticks u8,
  *             sent at i64
@@ -77,44 +75,19 @@ final class QueueCodecs {
     /** Endings are sent as their positions in this list. */
     private static final List<Ending> ENDINGS = List.of(Ending.DONE, Ending.FAILED, Ending.REJECTED, Ending.RETURNED);
 
-    interface Writing<T> {
-        void write(T value, DataOutputStream out) throws IOException;
-    }
-
-    interface Reading<T> {
-        T read(DataInputStream in) throws IOException;
-    }
-
     private QueueCodecs() {}
 
-    static <T> PayloadCodec<T> codec(final Writing<T> writing, final Reading<T> reading) {
-        return new PayloadCodec<>() {
-            @Override
-            public byte[] encode(final T message) {
-                final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-                try {
-                    bytes.write(FORMAT);
-                    writing.write(message, new DataOutputStream(bytes));
-                } catch (final IOException tooLong) {
-                    throw new IllegalArgumentException("an id is too long", tooLong);
-                }
-                return bytes.toByteArray();
-            }
-
-            @Override
-            public T decode(final byte[] payload) {
-                final DataInputStream in = new DataInputStream(new ByteArrayInputStream(payload));
-                try {
-                    if (in.readByte() != FORMAT) {
-                        throw new IOException("their format is " + payload[0] + ", must be " + FORMAT);
-                    }
+    static <T> PayloadCodec<T> codec(final Fields.Writing<T> writing, final Fields.Reading<T> reading) {
+        return Fields.codec(
+                "a queue",
+                (value, out) -> {
+                    out.write(FORMAT);
+                    writing.write(value, out);
+                },
+                in -> {
+                    require(in.readByte() == FORMAT, "their format is unknown");
                     return reading.read(in);
-                } catch (final IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
-                    throw new UnreadableMessageException(
-                            "these " + payload.length + " bytes are not of a queue: " + e, e);
-                }
-            }
-        };
+                });
     }
 
     private static void writeCommand(final QueueCommand command, final DataOutputStream out) throws IOException {
@@ -193,8 +166,7 @@ final class QueueCodecs {
     private static void writePut(final QueueCommand.Put put, final DataOutputStream out) throws IOException {
         final NewJob job = put.job();
         out.writeUTF(Objects.toString(job.id(), ""));
-        out.writeInt(job.value().length());
-        out.write(job.value().content());
+        writeBytes(job.value(), out);
         out.writeInt(job.delayS());
         out.writeBoolean(job.atMs() != null);
         if (job.atMs() != null) {
@@ -242,35 +214,9 @@ final class QueueCodecs {
         };
     }
 
-    private static <T> void writeList(final Collection<T> items, final Writing<T> writing, final DataOutputStream out)
-            throws IOException {
-        out.writeInt(items.size());
-        for (final T item : items) {
-            writing.write(item, out);
-        }
-    }
-
-    private static <T> List<T> readList(final DataInputStream in, final Reading<T> reading) throws IOException {
-        final List<T> items = new ArrayList<>();
-        for (int left = in.readInt(); left > 0; left--) {
-            items.add(reading.read(in));
-        }
-        return items;
-    }
-
     private static String readOptional(final DataInputStream in) throws IOException {
         final String text = in.readUTF();
         return text.isEmpty() ? null : text;
-    }
-
-    private static Bytes readBytes(final DataInputStream in) throws IOException {
-        final int length = in.readInt();
-        if (length < 0 || length > in.available()) {
-            throw new EOFException("a value is cut off");
-        }
-        final byte[] bytes = new byte[length];
-        in.readFully(bytes);
-        return Bytes.of(bytes);
     }
 
     private static void writeClaim(final JobClaim claim, final DataOutputStream out) throws IOException {
@@ -280,15 +226,6 @@ final class QueueCodecs {
 
     private static JobClaim readClaim(final DataInputStream in) throws IOException {
         return new JobClaim(in.readUTF(), readPlace(in));
-    }
-
-    static void writePlace(final Place place, final DataOutputStream out) throws IOException {
-        out.writeLong(place.life());
-        out.writeLong(place.index());
-    }
-
-    static Place readPlace(final DataInputStream in) throws IOException {
-        return new Place(in.readLong(), in.readLong());
     }
 
     static void writePolicy(final RetryPolicy policy, final DataOutputStream out) throws IOException {

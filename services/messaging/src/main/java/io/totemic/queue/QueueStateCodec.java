@@ -7,6 +7,7 @@ package io.totemic.queue;
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
 import io.totemic.map.core.Bytes;
+import io.totemic.messaging.Fields;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -198,7 +199,7 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
         out.writeBoolean(job.holder() != null);
         if (job.holder() != null) {
             writeId(job.holder().consumer(), out);
-            QueueCodecs.writePlace(job.holder().token(), out);
+            Fields.writePlace(job.holder().token(), out);
             out.writeLong(job.holder().readyRank());
         }
     }
@@ -213,7 +214,7 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
                 in.readInt(),
                 readError(in),
                 in.readBoolean() ? new StoredJob.Repetition(in.readUTF(), in.readLong()) : null,
-                in.readBoolean() ? new StoredJob.Holder(readId(in), QueueCodecs.readPlace(in), in.readLong()) : null);
+                in.readBoolean() ? new StoredJob.Holder(readId(in), Fields.readPlace(in), in.readLong()) : null);
     }
 
     /** Most jobs have none, and share one empty string. */
