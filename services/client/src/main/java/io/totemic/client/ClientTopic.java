@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -35,13 +37,49 @@ final class ClientTopic implements TopicStore {
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    /** A start that was given up would be read again behind the events that this client has published since. */
-    private static final Duration START_WITHIN = Duration.ofDays(200);
-
     /** What a read counts in a batch, which bounds the pages in one response. */
     private static final int READ_BYTES = 32 * 1024;
 
     private record Query(From from, Bytes prefix) {}
+
+    /** Finds where a subscription from now begins. Publishes overtake a read that is repeated. */
+    private final class Start {
+
+        private final Query query;
+        private final CompletableFuture<Page> page = new CompletableFuture<>();
+
+        /** The place of the first event that this client has published since it subscribed; null if there is none. */
+        private volatile Place firstOwn;
+
+        private Start(final Query query) {
+            this.query = query;
+        }
+
+        private void read() {
+            if (!page.isDone()) {
+                final CompletableFuture<Page> attempt = new CompletableFuture<>();
+                final var unused = attempt.whenComplete(this::onRead);
+                send(ordered, query, attempt);
+            }
+        }
+
+        private void onPublished(final Place place) {
+            firstOwn = firstOwn == null ? place : firstOwn;
+        }
+
+        private void onRead(final Page read, final Throwable failure) {
+            if (failure == null) {
+                final boolean isOvertaken = firstOwn != null && firstOwn.compareTo(read.after()) <= 0;
+                page.complete(isOvertaken ? Page.startingAfter(Page.justBefore(firstOwn)) : read);
+            } else if (!isClosed()
+                    && failure instanceof NotDoneException notDone
+                    && notDone.reason() != Reason.REFUSED) {
+                calls.loop.after(RETRY_AFTER, this::read);
+            } else {
+                page.completeExceptionally(failure);
+            }
+        }
+    }
 
     private final StateCalls calls;
     private final String name;
@@ -52,6 +90,7 @@ final class ClientTopic implements TopicStore {
     /** The open reads that began after the last news. Subscribers at the same place share one. */
     private final Map<Query, CompletableFuture<Page>> shared = new ConcurrentHashMap<>();
 
+    private final Set<Start> starts = new CopyOnWriteArraySet<>();
     private final AtomicBoolean isRetryDue = new AtomicBoolean();
     private final AtomicBoolean isFailing = new AtomicBoolean();
 
@@ -65,12 +104,16 @@ final class ClientTopic implements TopicStore {
 
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
+        final List<Start> earlier = List.copyOf(starts);
         return calls.callBack(
                 ordered,
                 Lane.Kind.WRITE,
                 (long) key.length() + value.length(),
                 (session, ms) -> new Call.Publish(name, calls.mayCreate(), ms, StoredEvent.textOf(key), value),
-                ClientTopic::placeOf);
+                answer -> {
+                    earlier.forEach(start -> start.onPublished(placeOf(answer)));
+                    return placeOf(answer);
+                });
     }
 
     @Override
@@ -98,8 +141,15 @@ final class ClientTopic implements TopicStore {
     @Override
     public CompletableFuture<Page> read(final From from, final Bytes prefix) {
         final Query query = new Query(from, prefix);
+        if (from instanceof From.Now) {
+            final Start start = new Start(query);
+            starts.add(start);
+            final var unused = start.page.whenComplete((read, failure) -> starts.remove(start));
+            start.read();
+            return start.page;
+        }
         final CompletableFuture<Page> page = new CompletableFuture<>();
-        if (!(from instanceof From.After)) {
+        if (from instanceof From.Oldest) {
             // A subscription must begin before the events that are published after it.
             send(ordered, query, page);
             return page;
@@ -114,8 +164,7 @@ final class ClientTopic implements TopicStore {
 
     private void send(final Lane lane, final Query query, final CompletableFuture<Page> page) {
         // Each subscriber has one read at most, so these need no other bound.
-        final var terms = new MapStore.Terms(
-                calls.loop.nowNs() + (query.from instanceof From.Now ? START_WITHIN : READ_WITHIN).toNanos(), true);
+        final var terms = new MapStore.Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
         final Place after = query.from instanceof From.After given ? given.place() : null;
         final boolean isFromNow = query.from instanceof From.Now;
         final Lane.Draft draft = (session, ms) ->

@@ -14,6 +14,7 @@ import io.totemic.topic.core.StoredEvent;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
@@ -59,6 +60,9 @@ final class Cursor<T> implements Flow.Subscription {
     /** Null when the subscription is over. */
     private volatile Flow.Subscriber<? super TopicEvent<T>> subscriber;
 
+    /** The read that finds out when "now" is, which a client repeats until it is cancelled; otherwise null. */
+    private volatile CompletableFuture<Page> starting;
+
     /** The end of the last page; null before the first. */
     private Place position;
 
@@ -88,6 +92,9 @@ final class Cursor<T> implements Flow.Subscription {
         try {
             all.add(this);
             read();
+            if (range.from instanceof From.Now) {
+                starting = reading;
+            }
         } catch (final IllegalStateException noRoom) {
             failure = noRoom;
         }
@@ -113,6 +120,7 @@ final class Cursor<T> implements Flow.Subscription {
     public void cancel() {
         subscriber = null;
         all.remove(this);
+        Optional.ofNullable(starting).ifPresent(read -> read.cancel(false));
     }
 
     private void askForTurn() {
@@ -194,8 +202,11 @@ final class Cursor<T> implements Flow.Subscription {
     private void takePage() {
         final CompletableFuture<Page> done = reading;
         reading = null;
+        starting = null;
         try {
             onPage(done.join());
+        } catch (final CancellationException cancelled) {
+            cancel();
         } catch (final CompletionException e) {
             if (!(e.getCause() instanceof NotDoneException notDone) || notDone.reason() == Reason.REFUSED) {
                 failure = e.getCause();

@@ -50,6 +50,11 @@ public record Page(Place after, Optional<Place> missedBefore, List<StoredEvent> 
                 reached.compareTo(log.end()) < 0);
     }
 
+    /** A page without events, which only fixes where a subscriber begins. */
+    public static Page startingAfter(final Place start) {
+        return new Page(start, Optional.empty(), List.of(), start, true);
+    }
+
     public static Place justAfter(final Place place) {
         return new Place(place.life(), place.index() + 1);
     }
