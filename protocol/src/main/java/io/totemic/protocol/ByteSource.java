@@ -5,6 +5,7 @@
 package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
+import java.io.InputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
@@ -99,6 +100,36 @@ public final class ByteSource {
     public ByteSource section(final int length) {
         require(length);
         return new ByteSource(length, this::takePiece);
+    }
+
+    /** The remaining bytes as a stream, which tells exactly how many are available. */
+    public InputStream asStream() {
+        return new InputStream() {
+            @Override
+            public int read() {
+                if (remainingBytes == 0) {
+                    return -1;
+                }
+                final byte next = current().get();
+                remainingBytes--;
+                return Byte.toUnsignedInt(next);
+            }
+
+            @Override
+            public int read(final byte[] into, final int offset, final int mostBytes) {
+                if (remainingBytes == 0) {
+                    return mostBytes == 0 ? 0 : -1;
+                }
+                final ByteBuffer taken = takePiece(Math.min(mostBytes, remainingBytes));
+                taken.get(0, into, offset, taken.remaining());
+                return taken.remaining();
+            }
+
+            @Override
+            public int available() {
+                return remainingBytes;
+            }
+        };
     }
 
     private void require(final int length) {

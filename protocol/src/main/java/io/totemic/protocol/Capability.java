@@ -115,7 +115,10 @@ public enum Capability {
     CLIENT_LOCKS(32),
 
     /** The replica of a keeper has no say in whether a state is durable, or in when it begins anew. */
-    KEEPERS(33);
+    KEEPERS(33),
+
+    /** A topic knows how far it is confirmed, so that a new life gives no event a place that another may have had. */
+    CONFIRMED_EVENTS(34);
 
     private final int number;
 

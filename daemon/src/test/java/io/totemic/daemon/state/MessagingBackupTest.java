@@ -37,7 +37,7 @@ final class MessagingBackupTest {
     @TempDir
     Path directory;
 
-    private static Place publish(final Topic<String> topic, final String value) {
+    static Place publish(final Topic<String> topic, final String value) {
         return topic.publish("", value).toCompletableFuture().join();
     }
 
@@ -107,7 +107,7 @@ final class MessagingBackupTest {
         DataCommandTest.run(0, "backup " + backup + " --node 127.0.0.1:" + port + " --token-file " + token);
     }
 
-    private static void assertTold(final Topic<String> topic, final From from, final String... expected)
+    static void assertTold(final Topic<String> topic, final From from, final String... expected)
             throws InterruptedException {
         final BlockingQueue<String> told = new LinkedBlockingQueue<>();
         topic.subscribe(from, "", new TopicListener<String>() {

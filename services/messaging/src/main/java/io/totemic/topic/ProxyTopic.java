@@ -7,7 +7,6 @@ package io.totemic.topic;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.budget.StateBudget;
 import io.totemic.budget.StateLimit;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.NotDoneException;
@@ -16,6 +15,7 @@ import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.core.Bytes;
 import io.totemic.messaging.OpenReplica;
+import io.totemic.protocol.Capability;
 import io.totemic.replicated.Draft;
 import io.totemic.replicated.Observation;
 import io.totemic.replicated.Place;
@@ -34,6 +34,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 
 /** The replica of a topic on this node, as bytes, for its application and for the clients that it acts for. */
@@ -145,15 +146,18 @@ public final class ProxyTopic implements TopicStore {
 
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
-        final StateBudget budget = services.budget();
-        return execute(new Draft<>(
-                (long) key.length() + value.length(),
-                false,
-                (state, spareTicks) -> new TopicCommand.Publish(
-                        key,
-                        value,
-                        limit(Retention.BYTES_MAX)
-                                .forWrite(budget.bytesOf(state.log().padding())))));
+        final AtomicReference<Place> confirmed = new AtomicReference<>();
+        return execute(new Draft<>((long) key.length() + value.length(), false, (state, spareTicks) -> {
+            confirmed.compareAndSet(null, state.last());
+            final long paddingBytes = services.budget().bytesOf(state.log().padding());
+            final boolean mayConfirm =
+                    replica.latest().orElseThrow().capabilities().has(Capability.CONFIRMED_EVENTS);
+            return new TopicCommand.Publish(
+                    key,
+                    value,
+                    limit(Retention.BYTES_MAX).forWrite(paddingBytes),
+                    mayConfirm ? confirmed.get() : Place.NONE);
+        }));
     }
 
     @Override
@@ -166,7 +170,12 @@ public final class ProxyTopic implements TopicStore {
             if (result instanceof TopicResult.Full full) {
                 throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes()));
             }
-            return ((TopicResult.Accepted) result).end();
+            // A repeated command gets the result of its first attempt, and a new life may have moved that place.
+            if (result instanceof TopicResult.Accepted accepted
+                    && accepted.end().life() >= served.last().life()) {
+                return accepted.end();
+            }
+            throw new NotDoneException(Reason.UNKNOWN, "the topic was recovered from an older state during this call");
         });
     }
 
@@ -184,10 +193,8 @@ public final class ProxyTopic implements TopicStore {
         final TopicState state = served;
         if (state == null) {
             // This runs on the actor, so it only fixes the start. Others may have published since this node joined.
-            return hasServed.thenApply(first -> {
-                final Place start = from instanceof From.Now ? served.agreedAt() : startOf(from, served);
-                return new Page(start, Optional.empty(), List.of(), start, true);
-            });
+            return hasServed.thenApply(
+                    first -> Page.startingAfter(from instanceof From.Now ? served.agreedAt() : startOf(from, served)));
         }
         final Place after = startOf(from, state);
         if (!state.isBehind(after)) {

@@ -52,6 +52,11 @@ final class TopicMachine
     }
 
     @Override
+    public TopicState forBackup(final TopicState state) {
+        return state.tracksConfirmed() ? state.confirmedUpTo(state.last()) : state;
+    }
+
+    @Override
     public Timed timeOf(final TopicState state) {
         return state;
     }

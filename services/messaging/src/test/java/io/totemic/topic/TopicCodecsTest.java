@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Test;
 /** These bytes are stored and sent, so all later builds must read and write them. */
 final class TopicCodecsTest {
     private static final TopicCommand PUBLISH =
-            new TopicCommand.Publish(StoredEvent.keyOf("k"), Bytes.of(new byte[] {7, 8}), 4_096);
+            new TopicCommand.Publish(StoredEvent.keyOf("k"), Bytes.of(new byte[] {7, 8}), 4_096, Place.NONE);
+    private static final TopicCommand CONFIRMING =
+            new TopicCommand.Publish(StoredEvent.keyOf("k"), StoredEvent.keyOf(""), 4_096, new Place(4, 1));
     private static final TopicCommand CONFIGURE = new TopicCommand.Configure(new Retention(1, 512, 3));
 
     private static <T> void assertPinned(final PayloadCodec<T> codec, final T value, final String hex) {
@@ -45,6 +47,10 @@ final class TopicCodecsTest {
         assertPinned(TopicCodecs.COMMANDS, CONFIGURE, "02 00000001 0000000000000200 00000003");
         assertPinned(TopicCodecs.COMMANDS, new TopicCommand.Tick(9), "03 0000000000000009");
         assertPinned(TopicCodecs.COMMANDS, new TopicCommand.FindEnd(), "04");
+        assertPinned(
+                TopicCodecs.COMMANDS,
+                CONFIRMING,
+                "05 0000000000000004 0000000000000001 0000000000001000 00000001 6b 00000000");
     }
 
     @Test
@@ -73,5 +79,23 @@ final class TopicCodecsTest {
                 """);
         assertPinned(
                 TopicCodecs.STATES, TopicState.EMPTY, "01 00 7fffffff 0000000001000000 00000000" + "00".repeat(72));
+    }
+
+    @Test
+    void shouldKeepTheBytesOfAStateWithAMovedEvent() {
+        final TopicState state = TopicState.EMPTY
+                .agreed(new Place(4, 1))
+                .apply(CONFIRMING, new Place(4, 2))
+                .state()
+                .agreed(new Place(8, 6));
+
+        assertPinned(TopicCodecs.STATES, state, """
+                02 0000000000000008 0000000000000006 00 7fffffff 0000000001000000 00000000 0000000000000000
+                0000000000000008 0000000000000006 0000000000000008 0000000000000006
+                0000000000000004 0000000000000001 0000000000000000
+                00000001 0000000000000008 0000000000000005 0000000000000004 0000000000000001
+                         0000000000000008 0000000000000006
+                00000001 0000000000000008 0000000000000006 00000001 6b 00000000 0000000000000000
+                """);
     }
 }

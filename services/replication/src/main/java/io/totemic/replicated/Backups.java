@@ -138,13 +138,14 @@ public final class Backups {
             final Answer<S> answer,
             final String group,
             final Version current,
+            final StateMachine<S, ?, ?> machine,
             final ReplicaMemory<S> memory) {
         if (answer instanceof Done<S> done && current.isKnown()) {
             final StateLabel label = Backup.labelOf(
                     group,
                     new Version(
                             done.place().life(), current.epoch(), done.place().index(), current.lineage()));
-            final FrozenState state = memory.freeze(done.result(), true);
+            final FrozenState state = memory.freeze(InspectableMachine.forBackup(machine, done.result()), true);
             if (!export.records()
                     .complete(
                             new ReplicaCommand.Exported(label.encode(), state, memory.estimatedBytes(done.result())))) {

@@ -16,6 +16,16 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
     /** Called by any thread. */
     Content contentOf(S state);
 
+    /** What a backup holds of this state, all of whose commands are confirmed. */
+    default S forBackup(final S state) {
+        return state;
+    }
+
+    /** The same for any machine. */
+    static <S, C, R> S forBackup(final StateMachine<S, C, R> machine, final S state) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable ? inspectable.forBackup(state) : state;
+    }
+
     /** The size of a state. Called after each command. */
     default Footprint footprintOf(final S state) {
         return Footprint.of(estimateBytes(state));

@@ -103,6 +103,11 @@ final class RepeatableMachine<S, C, R>
     }
 
     @Override
+    public Remembered<S, R> forBackup(final Remembered<S, R> state) {
+        return new Remembered<>(InspectableMachine.forBackup(machine, state.state()), state.answered());
+    }
+
+    @Override
     public Footprint footprintOf(final Remembered<S, R> state) {
         return InspectableMachine.footprintOf(machine, state.state());
     }

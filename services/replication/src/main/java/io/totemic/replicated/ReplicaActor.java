@@ -361,7 +361,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (command instanceof ReplicaCommand.ForceRecovery begin) {
             begin.isNeeded().complete(core.onBegin(effects));
         } else if (command instanceof ReplicaCommand.Export export) {
-            admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), memory));
+            admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), machine, memory));
         } else if (command instanceof ReplicaCommand.Depart depart) {
             handOver.begin(depart.gone());
             core.onDepart(effects);

@@ -20,7 +20,8 @@ import java.util.List;
 /** What the replicas of a topic send to each other. Commands and states are also applied, and read. */
 public final class TopicTargets {
     private static final Bytes KEY = StoredEvent.keyOf("k");
-    private static final TopicCommand PUBLISH = new TopicCommand.Publish(KEY, KEY, 4_096);
+    private static final TopicCommand PUBLISH = new TopicCommand.Publish(KEY, KEY, 4_096, Place.NONE);
+    private static final TopicCommand CONFIRMING = new TopicCommand.Publish(KEY, KEY, 4_096, new Place(8, 9));
     private static final TopicCommand CONFIGURE = new TopicCommand.Configure(new Retention(2, 512, 1));
     private static final TopicState STATE = after(
             after(after(TopicState.EMPTY.agreed(new Place(4, 1)), CONFIGURE), PUBLISH)
@@ -33,8 +34,8 @@ public final class TopicTargets {
     public static FuzzTarget commands() {
         return new CodecTarget<>(
                 TopicCodecs.COMMANDS,
-                List.of(PUBLISH, CONFIGURE, new TopicCommand.Tick(1), new TopicCommand.FindEnd()),
-                command -> use(after(STATE, command)));
+                List.of(PUBLISH, CONFIGURE, new TopicCommand.Tick(1), new TopicCommand.FindEnd(), CONFIRMING),
+                command -> use(inNewLife(after(STATE, command))));
     }
 
     /** The results that are sent with a state. */
@@ -49,12 +50,16 @@ public final class TopicTargets {
     public static FuzzTarget states() {
         return new CodecTarget<>(
                 TopicCodecs.STATES,
-                List.of(TopicState.EMPTY, STATE),
+                List.of(TopicState.EMPTY, STATE, inNewLife(after(STATE, CONFIRMING))),
                 state -> use(state.last().index() == -1 ? state : after(state, PUBLISH)));
     }
 
     private static TopicState after(final TopicState state, final TopicCommand command) {
         return state.apply(command, Page.justAfter(state.last())).state();
+    }
+
+    private static TopicState inNewLife(final TopicState state) {
+        return state.agreed(new Place(12, 100));
     }
 
     private static void use(final TopicState state) {

@@ -10,25 +10,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.pcollections.TreePMap;
-import org.pcollections.TreePSet;
 
 /**
  * The retained events of a topic, and where others are missing.
  *
  * @param floor the place of the last event that was removed, or else where the topic began
  * @param removed how many events the retention has removed
- * @param breaks where new lives began. Events between a break and the event before it may have been lost.
+ * @param breaks where new lives began, by their places
  */
 public record EventLog(
         TreePMap<Place, StoredEvent> events,
         Place floor,
         long removed,
-        TreePSet<Place> breaks,
+        TreePMap<Place, Break> breaks,
         long bytes,
         Padding padding) {
 
     /** A log without events. */
-    public static EventLog after(final Place floor, final long removed, final TreePSet<Place> breaks) {
+    public static EventLog after(final Place floor, final long removed, final TreePMap<Place, Break> breaks) {
         return new EventLog(TreePMap.empty(), floor, removed, breaks, 0, Padding.NONE);
     }
 
@@ -44,7 +43,28 @@ public record EventLog(
 
     /** Breaks with no event between them become one, which bounds their number. */
     EventLog brokenAt(final Place place) {
-        return new EventLog(events, floor, removed, breaks.minus(end()).plus(place), bytes, padding);
+        return new EventLog(events, floor, removed, breaks.minus(end()).plus(place, Break.at(place)), bytes, padding);
+    }
+
+    /** Adds a break, and moves the events after its confirmed place behind it. */
+    EventLog movedBehind(final Break next) {
+        TreePMap<Place, StoredEvent> kept = events.headMap(next.confirmed(), true);
+        Place place = next.place();
+        for (final StoredEvent event : events.tailMap(next.confirmed(), false).values()) {
+            place = Page.justAfter(place);
+            kept = kept.plus(place, new StoredEvent(place, event.key(), event.value(), event.tick()));
+        }
+        // A subscriber that begins at the floor must not be taken for one of the earlier life.
+        final Place start = floor.compareTo(next.confirmed()) > 0 ? next.place() : floor;
+        return new EventLog(kept, start, removed, breaksBeyond(start).plus(next.place(), next), bytes, padding);
+    }
+
+    private TreePMap<Place, Break> breaksBeyond(final Place place) {
+        TreePMap<Place, Break> rest = breaks;
+        for (final Break each : breaks.headMap(place, true).values()) {
+            rest = each.end().compareTo(place) > 0 ? rest : rest.minus(each.place());
+        }
+        return rest;
     }
 
     /** Removes the oldest events until the rest is within all bounds. */
@@ -72,7 +92,7 @@ public record EventLog(
                 events.minusFirstEntry(),
                 oldest.place(),
                 removed + 1,
-                breaks.tailSet(oldest.place()),
+                breaksBeyond(oldest.place()),
                 bytes - oldest.bytes(),
                 padding.minus(oldest.value().length()));
     }
@@ -80,19 +100,23 @@ public record EventLog(
     /** The place of the last event or break. */
     public Place end() {
         final Place ofEvents = events.isEmpty() ? floor : events.lastKey();
-        return Objects.requireNonNullElse(breaks.higher(ofEvents), ofEvents);
+        return Objects.requireNonNullElse(breaks.higherKey(ofEvents), ofEvents);
     }
 
     /** The last place of the gap that follows this one; the same place if there is no gap. */
     Place skipGap(final Place after) {
-        final Place start = after.compareTo(floor) < 0 ? floor : after;
-        final Place nextBreak = breaks.higher(start);
+        final Map.Entry<Place, Break> ahead = breaks.higherEntry(after);
+        final boolean mayHaveHadMoved =
+                ahead != null && after.compareTo(ahead.getValue().confirmed()) > 0;
+        final Place passed = mayHaveHadMoved ? ahead.getValue().end() : after;
+        final Place start = passed.compareTo(floor) < 0 ? floor : passed;
+        final Place nextBreak = breaks.higherKey(start);
         return nextBreak != null && following(start).isEmpty() ? nextBreak : start;
     }
 
     /** The next event, unless a break comes first. */
     Optional<StoredEvent> following(final Place place) {
-        final Place nextBreak = breaks.higher(place);
+        final Place nextBreak = breaks.higherKey(place);
         return Optional.ofNullable(events.higherEntry(place))
                 .map(Map.Entry::getValue)
                 .filter(event -> nextBreak == null || event.place().compareTo(nextBreak) < 0);

@@ -5,11 +5,17 @@
 package io.totemic.topic.core;
 
 import io.totemic.map.core.Bytes;
+import io.totemic.replicated.Place;
 
 /** What is sent to the replicas of a topic. */
 public sealed interface TopicCommand {
-    /** {@code roomBytes} is the size to which the budget lets the topic grow, as the sender sees it. */
-    record Publish(Bytes key, Bytes value, long roomBytes) implements TopicCommand {}
+    /**
+     * Adds an event.
+     *
+     * @param roomBytes the size to which the budget lets the topic grow, as the sender sees it
+     * @param confirmed how far the log was confirmed at the first attempt; {@link Place#NONE} beside an older build
+     */
+    record Publish(Bytes key, Bytes value, long roomBytes, Place confirmed) implements TopicCommand {}
 
     record Configure(Retention retention) implements TopicCommand {}
 

@@ -7,7 +7,7 @@ package io.totemic.topic.core;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Timed;
 import java.util.Optional;
-import org.pcollections.TreePSet;
+import org.pcollections.TreePMap;
 
 /**
  * The state of a topic. Source: {@code docs/decisions/0115-topics.md}.
@@ -15,15 +15,17 @@ import org.pcollections.TreePSet;
  * @param configured empty until an application has set a retention
  * @param agreedAt the place of the last agreement of the replicas
  * @param last the place of the last command or agreement
+ * @param confirmed how far the log is known to be confirmed; {@link Place#NONE} until a publisher has said so
  */
-public record TopicState(EventLog log, Optional<Retention> configured, long tick, Place agreedAt, Place last)
+public record TopicState(
+        EventLog log, Optional<Retention> configured, long tick, Place agreedAt, Place last, Place confirmed)
         implements Timed {
     public static final TopicState EMPTY = new TopicState(
-            EventLog.after(Place.NONE, 0, TreePSet.empty()), Optional.empty(), 0, Place.NONE, Place.NONE);
+            EventLog.after(Place.NONE, 0, TreePMap.empty()), Optional.empty(), 0, Place.NONE, Place.NONE, Place.NONE);
 
     /**
-     * A restore, and a second life on one ring, keep the number of the life and skip more places than this. Otherwise
-     * only repeated commands take places that this state does not see; so many in a row cost a needless gap.
+     * A second life on one ring keeps the number of the first, and skips more places than this. Otherwise only repeated
+     * commands take places that this state does not see; so many in a row cost a needless gap.
      */
     private static final long SKIPPED_BY_NEW_LIFE = 8_192;
 
@@ -43,19 +45,36 @@ public record TopicState(EventLog log, Optional<Retention> configured, long tick
         return place.compareTo(last) > 0 && !place.equals(Page.justAfter(last));
     }
 
+    public boolean tracksConfirmed() {
+        return !confirmed.equals(Place.NONE);
+    }
+
+    public TopicState confirmedUpTo(final Place place) {
+        return place.compareTo(confirmed) > 0 && place.compareTo(last) <= 0
+                ? new TopicState(log, configured, tick, agreedAt, last, place)
+                : this;
+    }
+
     public Outcome apply(final TopicCommand command, final Place place) {
         if (command instanceof TopicCommand.Publish publish) {
-            return publish(publish, place);
+            // Subscribers may have had this event in the life that was lost.
+            final boolean isOfEarlierLife = !publish.confirmed().equals(Place.NONE)
+                    && publish.confirmed().life() != place.life();
+            return isOfEarlierLife
+                    ? ignored(place)
+                    : confirmedUpTo(publish.confirmed()).publish(publish, place);
         }
         if (command instanceof TopicCommand.Configure configure) {
             final Retention next = configure.retention();
-            return new TopicState(log.within(next, tick), Optional.of(next), tick, agreedAt, place).accepted();
+            return new TopicState(log.within(next, tick), Optional.of(next), tick, agreedAt, place, confirmed)
+                    .accepted();
         }
         if (command instanceof TopicCommand.Tick next) {
             return next.number() == tick + 1
-                    ? new TopicState(log.within(retention(), tick + 1), configured, tick + 1, agreedAt, place)
+                    ? new TopicState(
+                                    log.within(retention(), tick + 1), configured, tick + 1, agreedAt, place, confirmed)
                             .accepted()
-                    : new Outcome(with(log, place), new TopicResult.Ignored());
+                    : ignored(place);
         }
         return with(log, place).accepted();
     }
@@ -76,20 +95,40 @@ public record TopicState(EventLog log, Optional<Retention> configured, long tick
                 with(log, place), new TopicResult.Full(bytes, retention().bytes()));
     }
 
+    private Outcome ignored(final Place place) {
+        return new Outcome(with(log, place), new TopicResult.Ignored());
+    }
+
     private Outcome accepted() {
         return new Outcome(this, new TopicResult.Accepted(log.end()));
     }
 
     private TopicState with(final EventLog next, final Place place) {
-        return new TopicState(next, configured, tick, agreedAt, place);
+        return new TopicState(next, configured, tick, agreedAt, place, confirmed);
     }
 
     /** The replicas have agreed to go on from this state, which is how each life begins. */
     public TopicState agreed(final Place place) {
         if (last.equals(Place.NONE)) {
-            return new TopicState(EventLog.after(place, 0, TreePSet.empty()), configured, tick, place, place);
+            return new TopicState(
+                    EventLog.after(place, 0, TreePMap.empty()), configured, tick, place, place, confirmed);
         }
         final boolean isNewLife = place.life() != last.life() || place.index() - last.index() > SKIPPED_BY_NEW_LIFE;
-        return new TopicState(isNewLife ? log.brokenAt(place) : log, configured, tick, place, place);
+        if (!isNewLife) {
+            return new TopicState(log, configured, tick, place, place, confirmed);
+        }
+        return new TopicState(
+                logOfNewLife(place), configured, tick, place, place, tracksConfirmed() ? place : Place.NONE);
+    }
+
+    /** Events that may be unconfirmed get the places up to the first of the new life, which no command has had. */
+    private EventLog logOfNewLife(final Place first) {
+        final int moved =
+                tracksConfirmed() ? log.events().tailMap(confirmed, false).size() : 0;
+        final Place start = new Place(first.life(), first.index() - moved);
+        // Within one ring, replicas differ only in how far they got.
+        return last.life() < first.life() && start.compareTo(first) < 0
+                ? log.movedBehind(new Break(start, confirmed, first))
+                : log.brokenAt(first);
     }
 }

@@ -28,7 +28,8 @@ final class TopicStateTest {
 
     private void publish(final String... keys) {
         Stream.of(keys)
-                .forEach(key -> apply(new TopicCommand.Publish(StoredEvent.keyOf(key), NOTHING, Long.MAX_VALUE)));
+                .forEach(key ->
+                        apply(new TopicCommand.Publish(StoredEvent.keyOf(key), NOTHING, Long.MAX_VALUE, Place.NONE)));
     }
 
     private List<String> read(final Place after, final String prefix) {
@@ -64,7 +65,7 @@ final class TopicStateTest {
 
     @Test
     void shouldTakeAnEventWithoutRoomOnlyIfAnOlderOneGivesWay() {
-        final TopicCommand withoutRoom = new TopicCommand.Publish(NOTHING, NOTHING, 0);
+        final TopicCommand withoutRoom = new TopicCommand.Publish(NOTHING, NOTHING, 0, Place.NONE);
         apply(new TopicCommand.Configure(new Retention(2, 9_000, 0)));
         publish("a");
         assertThat(apply(withoutRoom)).isEqualTo(new TopicResult.Full(401, 9_000));
@@ -91,5 +92,56 @@ final class TopicStateTest {
         assertThat(Page.of(state, ORIGIN, StoredEvent.keyOf("bb")).events()).isEmpty();
         assertThat(read(ORIGIN, "bb")).containsExactly("bb");
         assertThat(read(ORIGIN, "")).hasSize(10_001);
+    }
+
+    private TopicResult publishAfter(final Place confirmed, final String key) {
+        return apply(new TopicCommand.Publish(StoredEvent.keyOf(key), NOTHING, Long.MAX_VALUE, confirmed));
+    }
+
+    /** Of "a", "b" and "c", only the first is known to be confirmed. Returns its place. */
+    private Place beginNewLifeAfterBurst(final int retained) {
+        apply(new TopicCommand.Configure(new Retention(retained, 9_000, 0)));
+        publishAfter(ORIGIN, "a");
+        final Place confirmed = state.last();
+        publishAfter(confirmed, "b");
+        publishAfter(confirmed, "c");
+        state = state.agreed(new Place(8, 100));
+        return confirmed;
+    }
+
+    @Test
+    void shouldGiveMovedEventsOnlyToThoseWhoCannotHaveHadThem() {
+        final Place confirmed = beginNewLifeAfterBurst(9);
+        publish("d");
+
+        assertThat(read(ORIGIN, "")).containsExactly("a", "gap", "b", "c", "d");
+        assertThat(read(confirmed, "")).containsExactly("gap", "b", "c", "d");
+        assertThat(read(new Place(8, 99), "")).containsExactly("c", "d");
+        assertThat(read(Page.justAfter(confirmed), "")).containsExactly("gap", "d");
+        assertThat(Page.of(state, new Place(4, 50), NOTHING).missedBefore()).contains(state.last());
+    }
+
+    @Test
+    void shouldRememberAMoveAsLongAsAMovedEventIsRetained() {
+        final Place further = Page.justAfter(beginNewLifeAfterBurst(2));
+        publish("d");
+        assertThat(read(state.log().floor(), "")).containsExactly("c", "d");
+        assertThat(read(further, "")).containsExactly("gap", "d");
+
+        publish("e");
+        assertThat(state.log().breaks()).isEmpty();
+    }
+
+    @Test
+    void shouldBeginWithAMovedEventIfAllBeforeItWereRemoved() {
+        beginNewLifeAfterBurst(1);
+
+        assertThat(read(state.log().floor(), "")).containsExactly("c");
+    }
+
+    @Test
+    void shouldNotPublishWhatWasFirstSentInAnEarlierLife() {
+        assertThat(publishAfter(beginNewLifeAfterBurst(9), "d")).isEqualTo(new TopicResult.Ignored());
+        assertThat(read(ORIGIN, "")).doesNotContain("d");
     }
 }

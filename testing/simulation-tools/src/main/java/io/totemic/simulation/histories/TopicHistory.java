@@ -41,6 +41,7 @@ final class TopicHistory implements History {
     private static final int CLIENTS = 2;
     private static final int PAUSE_MAX_MS = 6_000;
     private static final Duration STEP = Duration.ofMillis(10);
+    private static final Duration UNDER_WAY = Duration.ofMillis(3);
     private static final Duration CALM = Duration.ofSeconds(3);
     private static final Duration FAULTS = Duration.ofSeconds(15);
     private static final Duration LAST = Duration.ofSeconds(90);
@@ -56,6 +57,7 @@ final class TopicHistory implements History {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
+    private final ClientFaults clientFaults;
     private final Storage storage;
     private final Retention retention;
     private final TopicLedger ledger;
@@ -69,6 +71,7 @@ final class TopicHistory implements History {
     TopicHistory(final SimulatedCluster cluster) {
         this.cluster = cluster;
         random = cluster.random().split();
+        clientFaults = new ClientFaults(random, 2 * PAUSE_MAX_MS, 3);
         variation = Variation.plain(cluster.all().size());
         storage = Storage.values()[Math.floorMod(cluster.seed(), Storage.values().length)];
         retention = new Retention(
@@ -136,6 +139,9 @@ final class TopicHistory implements History {
         ledger.count("faults: stale survivors");
         final NodeSet stale = SimulatedCluster.nodes(anyNode());
         final NodeSet others = cluster.all().minus(stale);
+        // Events that are under way at the cut get different places on its two sides.
+        running().forEach(TopicUser::publishBurst);
+        cluster.runFor(Duration.ofNanos(random.nextLong(UNDER_WAY.toNanos())));
         cluster.partition(stale, others).runFor(CALM.multipliedBy(2));
         others.forEach(node -> cluster.crash(node.value()));
         cluster.heal().start().awaitOneRing().runFor(CALM);
@@ -212,17 +218,15 @@ final class TopicHistory implements History {
 
     private void injectFault(final SimulatedClient client) {
         ledger.count("faults: of clients");
-        switch (random.nextInt(7)) {
-            case 0 -> client.pause(Duration.ofMillis(random.nextInt(2 * PAUSE_MAX_MS)));
-            case 1 -> client.cutOff();
-            case 2 -> client.delay(Duration.ofMillis(random.nextInt(3_000)));
-            case 3 -> {
-                client.kill();
-                onClients.remove(client);
-                startClient();
-            }
-            default -> onClients.keySet().forEach(SimulatedClient::heal);
-        }
+        clientFaults.inject(
+                client,
+                client::pause,
+                () -> {
+                    client.kill();
+                    onClients.remove(client);
+                    startClient();
+                },
+                () -> onClients.keySet().forEach(SimulatedClient::heal));
     }
 
     private void checkEnd() {

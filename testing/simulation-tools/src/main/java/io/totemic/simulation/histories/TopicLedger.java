@@ -31,8 +31,8 @@ import java.util.function.Supplier;
  * Builds the one log of a topic from what publishers and subscribers were told, and holds each subscriber against it.
  *
  * <ul>
- *   <li>Order: each event has one place, after those of all events that were confirmed before its call.
- *   <li>Once: the places that a subscriber is told of grow.
+ *   <li>Order: each event has one place in a life, after those of all events that were confirmed before its call.
+ *   <li>Once: the places that a subscriber is told of grow, and it gets no event twice.
  *   <li>Confirmed: nobody sees an event that was refused, or that the log of another subscriber lacks.
  *   <li>Complete: each event after the start of a subscriber is delivered or lies in a gap.
  *   <li>Told: in the end all subscribers reach the last event.
@@ -108,9 +108,11 @@ final class TopicLedger {
 
     private void enter(final long number, final Place place) {
         places.putIfAbsent(number, place);
+        // A new life moves the last events of the one before. No subscriber may get them twice; see TopicReader.
+        final boolean isMoved = mayLose && places.get(number).life() != place.life();
         log.putIfAbsent(place, number);
         check(
-                places.get(number).equals(place) && log.get(place) == number,
+                (isMoved || places.get(number).equals(place)) && log.get(place) == number,
                 () -> "Order: event " + number + " is at " + places.get(number) + " and at " + place
                         + ", the place of event " + log.get(place));
         check(

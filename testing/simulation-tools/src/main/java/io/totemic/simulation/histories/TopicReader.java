@@ -35,6 +35,7 @@ final class TopicReader implements TopicListener<Long>, Flow.Subscriber<TopicEve
     Place reached;
 
     private final TopicLedger ledger;
+    private final Set<Long> numbers = new TreeSet<>();
     private Subscription listening;
     private Flow.Subscription stream;
     private boolean isClosed;
@@ -81,6 +82,7 @@ final class TopicReader implements TopicListener<Long>, Flow.Subscriber<TopicEve
                 !isClosed && key.equals(TopicLedger.keyOf(number)) && key.startsWith(prefix),
                 () -> "Wanted: " + this + " got " + key);
         advance(place);
+        ledger.check(numbers.add(number), () -> "Once: " + this + " gets event " + number + " again at " + place);
         delivered.add(place);
         ledger.onDelivered(number, place);
     }

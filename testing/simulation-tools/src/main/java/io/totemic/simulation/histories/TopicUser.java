@@ -109,6 +109,10 @@ final class TopicUser {
         return reader;
     }
 
+    void publishBurst() {
+        IntStream.range(0, BURST).forEach(any -> publish());
+    }
+
     CompletionStage<Place> publish() {
         final long number = ledger.onCalled();
         pending++;

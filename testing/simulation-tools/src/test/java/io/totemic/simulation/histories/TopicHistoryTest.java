@@ -25,4 +25,12 @@ final class TopicHistoryTest {
         });
         assertThat(counts).containsKeys("deliveries", "gaps", "removals checked", "blackouts", "faults: of clients");
     }
+
+    @Test
+    void shouldHideNoEventOfACutOffReplicaBehindSubscribers() {
+        Histories.drawn(HistoryKind.TOPIC, OptionalInt.of(3)).run(23, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }
