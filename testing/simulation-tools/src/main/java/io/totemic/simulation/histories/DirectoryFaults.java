@@ -94,6 +94,12 @@ final class DirectoryFaults {
         return "cloned directories";
     }
 
+    /** Renamed files fail their checksums. Beside the node's own earlier files, only its label gives a state away. */
+    String cloneState(final int otherNode, final int node, final SortedMap<String, byte[]> earlier) {
+        cluster.host(node).putDirectory(earlier);
+        return replaceState(node, cluster.host(otherNode).copyDirectory(), "cloned states");
+    }
+
     private String spoilState(final int node) {
         final Backup backup = backups.get(node);
         final SortedMap<String, byte[]> directory = cluster.host(node).copyDirectory();

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -239,6 +240,21 @@ final class Operator {
         start(node);
         wait.accept(APART);
         tidyUp();
+    }
+
+    /** Resets a host to an earlier image, gives it the state of a node that was cut off, and isolates these two. */
+    void cloneStaleHost() {
+        final int stale = anyOf(file.nodes());
+        final int node = anyOf(file.without(stale).nodes());
+        final SortedMap<String, byte[]> image = cluster.host(node).copyDirectory();
+        split(List.of(stale));
+        wait.accept(APART.multipliedBy(2));
+        cluster.kill(node);
+        did(directories.cloneState(stale, node, image), node);
+        lacking.put(node, cluster.now());
+        split(List.of(stale, node));
+        start(node);
+        wait.accept(APART.multipliedBy(3));
     }
 
     private void split(final List<Integer> part) {

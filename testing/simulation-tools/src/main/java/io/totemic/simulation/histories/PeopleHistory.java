@@ -85,6 +85,13 @@ final class PeopleHistory implements History {
             runFor(Duration.ofMillis(1L + cluster.random().nextInt(INTERVAL_MAX_MS)));
         }
         checkRest();
+        // Fewer than half of the nodes may lack their state.
+        if (tenants.mistakes().isEmpty()
+                && operator.nodes().size() > 2
+                && cluster.random().nextInt(4) == 0) {
+            operator.cloneStaleHost();
+            checkRest();
+        }
         counts.put("confirmed keys", tenants.keys());
         counts.put("grants", tenants.grants());
         return tenants.mistakes();
