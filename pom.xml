@@ -37,6 +37,7 @@
     <module>protocol</module>
     <module>config</module>
     <module>membership-fsm</module>
+    <module>links/core</module>
     <module>totem-actors</module>
     <module>links/aeron</module>
     <module>quorum-actors</module>
@@ -151,6 +152,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-link-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-totem-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId><version>${project.version}</version></dependency>

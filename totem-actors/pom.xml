@@ -18,6 +18,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-link-core</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
