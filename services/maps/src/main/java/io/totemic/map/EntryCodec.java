@@ -26,6 +26,10 @@ record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean ha
     EncodedKey key(final K key) {
         if (keys instanceof SerializedPayloads<K> own) {
             final byte[] bytes = own.encodeKey(key);
+            if (!hasSpellings && key instanceof String) {
+                return new EncodedKey(Bytes.of(bytes), null, null, false);
+            }
+
             return new EncodedKey(
                     Bytes.of(bytes),
                     own.configuredKey(key, bytes).map(Bytes::of).orElse(null),

@@ -18,7 +18,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
@@ -32,7 +31,7 @@ public final class MapState implements Timed {
 
     /** A map without entries, before the first tick. */
     public static final MapState EMPTY = new MapState(
-            TreePMap.empty(), TreePSet.empty(), TreePSet.empty(), 0, Padding.NONE, 0, Notes.of(Spellings.NONE));
+            EntryTree.EMPTY, TreePSet.empty(), TreePSet.empty(), 0, Padding.NONE, 0, Notes.of(Spellings.NONE));
 
     /**
      * What an entry counts beside its key and value: about the memory that it needs. All builds must have the same
@@ -56,7 +55,7 @@ public final class MapState implements Timed {
         }
     }
 
-    private final TreePMap<Bytes, Stored> entries;
+    private final EntryTree entries;
     private final TreePSet<Ending> endings;
     private final TreePSet<Bytes> owned;
     private final long bytes;
@@ -65,7 +64,7 @@ public final class MapState implements Timed {
     private final Notes notes;
 
     private MapState(
-            final TreePMap<Bytes, Stored> entries,
+            final EntryTree entries,
             final TreePSet<Ending> endings,
             final TreePSet<Bytes> owned,
             final long bytes,
@@ -98,7 +97,7 @@ public final class MapState implements Timed {
                 owned = owned.plus(entry.getKey());
             }
         }
-        return new MapState(TreePMap.fromSortedMap(entries), endings, owned, bytes, padding, tick, EMPTY.notes);
+        return new MapState(EntryTree.of(entries), endings, owned, bytes, padding, tick, EMPTY.notes);
     }
 
     /**
@@ -237,7 +236,8 @@ public final class MapState implements Timed {
 
     private MapState with(
             final Change change, final GroupMember writer, final Place version, final boolean isCanonical) {
-        final Stored before = entries.get(change.key());
+        final EntryTree.Slot slot = entries.slotOf(change.key());
+        final Stored before = slot.value();
         final long endsAtTick = change.ticks() == Change.FOR_EVER ? Stored.NEVER : tick + change.ticks() + 1;
         final GroupMember owner = change.isOwned() ? writer : null;
         final Stored after =
@@ -252,11 +252,13 @@ public final class MapState implements Timed {
                         before == null ? null : new Stored(before.value(), before.version(), endsAtTick, owner);
                     case CHECK -> before;
                 };
-        return change.action() == Change.Action.CHECK ? this : replace(change.key(), before, after, isCanonical);
+        return change.action() == Change.Action.CHECK ? this : replace(slot, after, isCanonical);
     }
 
-    /** The state with {@code after} instead of {@code before}; null stands for no entry. */
-    private MapState replace(final Bytes key, final Stored before, final Stored after, final boolean isCanonical) {
+    /** The state with {@code after} in this slot; null stands for no entry. */
+    private MapState replace(final EntryTree.Slot slot, final Stored after, final boolean isCanonical) {
+        final Bytes key = slot.key();
+        final Stored before = slot.value();
         if (before == null && after == null) {
             return this;
         }
@@ -278,7 +280,7 @@ public final class MapState implements Timed {
         }
         final boolean isVisible =
                 before == null || after == null || !before.version().equals(after.version());
-        final TreePMap<Bytes, Stored> newEntries = after == null ? entries.minus(key) : entries.plus(key, after);
+        final EntryTree newEntries = entries.with(slot, after);
         Spellings index = notes.spellings();
         if (before == null) {
             index = index.plus(key, isCanonical, newEntries);
@@ -308,7 +310,7 @@ public final class MapState implements Timed {
                 new MapState(entries, endings, owned, bytes, padding, next.number(), notes.atTick(next.number()));
         while (!left.endings.isEmpty() && left.endings.first().tick() <= next.number()) {
             final Bytes key = left.endings.first().key();
-            left = left.replace(key, left.entries.get(key), null, false);
+            left = left.replace(left.entries.slotOf(key), null, false);
         }
         return new Outcome(left, new MapResult.Ticked(true));
     }
@@ -319,7 +321,7 @@ public final class MapState implements Timed {
         for (final Bytes key : owned) {
             final Stored stored = entries.get(key);
             if (!stayed.contains(stored.owner())) {
-                left = left.replace(key, stored, null, false);
+                left = left.replace(left.entries.slotOf(key), null, false);
             }
         }
         return left;
