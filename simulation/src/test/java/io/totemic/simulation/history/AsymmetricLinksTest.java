@@ -143,6 +143,7 @@ final class AsymmetricLinksTest {
         }
     }
 
+    /** In seed 8, a slow disk finishes its write just after its node has confessed to waiting for it. */
     @Test
     void shouldComeToRestWithSilenceToo() {
         try (Simulation simulation = new Simulation()) {

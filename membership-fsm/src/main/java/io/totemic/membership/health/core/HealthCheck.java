@@ -68,6 +68,10 @@ public final class HealthCheck {
     private long suspectedSinceNs;
     private SortedMap<NodeId, Symptom> keptOut = new TreeMap<>();
     private NodeSet witnesses = NodeSet.EMPTY;
+
+    /** The peers whose last beacon is older than the end of the last stall. */
+    private NodeSet outdated = NodeSet.EMPTY;
+
     private NodeSet needed = NodeSet.EMPTY;
     private long neededUntilNs = PeerHealth.NEVER_NS;
     private List<SickNode> sickNodes = List.of();
@@ -113,6 +117,7 @@ public final class HealthCheck {
 
     /** The ring is synchronised, and its messages are being delivered. */
     public void onProgress() {
+        outdated = NodeSet.copyOf(peers.keySet());
         stalledSinceNs = Deadlines.NONE;
         own.onMissingData(Deadlines.NONE, 0);
     }
@@ -139,6 +144,7 @@ public final class HealthCheck {
     public void onBeacon(final Beacon beacon, final long nowNs) {
         if (ring.peers().contains(beacon.sender())) {
             peer(beacon.sender(), nowNs).onBeacon(beacon, self, timers, nowNs);
+            outdated = outdated.minus(beacon.sender());
             if (beacon.request() == Beacon.Request.ANSWER) {
                 answerUntilNs = nowNs + timers.recentNs();
             } else if (beacon.request() == Beacon.Request.WITNESS) {
@@ -296,6 +302,11 @@ public final class HealthCheck {
         culprits.entrySet()
                 .removeIf(each -> each.getValue() == Symptom.SILENT
                         && (state != State.EXAMINING || !evidence.own().containsKey(each.getKey())));
+        if (state != State.EXAMINING) {
+            // The ring may have moved on just because the disk has finished its write.
+            culprits.entrySet()
+                    .removeIf(each -> each.getValue() == Symptom.RING_NOT_STORED && outdated.contains(each.getKey()));
+        }
         if (state != State.EXAMINING && ring.isMajority(ring.members()) && !evidence.isHealthyNodeOutside()) {
             // A sick member that does no harm to a serving ring may stay.
             culprits.values().removeIf(symptom -> symptom != Symptom.ENDS_RINGS);
