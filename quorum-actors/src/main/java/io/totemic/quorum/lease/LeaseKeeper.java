@@ -107,6 +107,9 @@ public final class LeaseKeeper {
 
     /** GATHER was entered. */
     public void onSuspended() {
+        if (lease.isWatching()) {
+            detector.onSuspended(time.nowNs());
+        }
         lease.onSuspended();
     }
 

@@ -36,6 +36,9 @@ public final class FailureDetector {
     private NodeSet keptOut = NodeSet.EMPTY;
     private NodeSet banned = NodeSet.EMPTY;
 
+    /** Those that were silent when the last ring ended. An answer comes too late to keep them in the next one. */
+    private NodeSet leftOut = NodeSet.EMPTY;
+
     /**
      * The detector of a node that starts.
      *
@@ -49,7 +52,14 @@ public final class FailureDetector {
     /** A ring whose members all understand pulses is installed. */
     public void onInstalled(final RegularConfiguration ring, final long nowNs) {
         members = ring.members();
+        leftOut = NodeSet.EMPTY;
         suspicions.onInstalled(ring, lifeOf, nowNs);
+    }
+
+    /** A ring that watches for silence has ended. */
+    public void onSuspended(final long nowNs) {
+        final Accusations now = suspicions.accusations(nowNs);
+        leftOut = leftOut.plus(now.own().late().and(now.byAnybody().silent()).and(members));
     }
 
     /** Sets the time after which a node is silent, and forgets the processes that have been replaced. */
@@ -122,7 +132,8 @@ public final class FailureDetector {
 
     /** Whether the node is about to be excluded, so that the next ring would have to wait for a promise to it. */
     public boolean isAboutToBeExcluded(final NodeId node, final boolean isWatching, final long nowNs) {
-        return suspicions.accusations(nowNs).aboutToBeExcluded(isWatching).contains(node);
+        return (isWatching && leftOut.contains(node))
+                || suspicions.accusations(nowNs).aboutToBeExcluded(isWatching).contains(node);
     }
 
     /** The absent nodes that stall again and again. */

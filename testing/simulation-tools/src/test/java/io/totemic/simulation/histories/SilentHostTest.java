@@ -290,7 +290,8 @@ final class SilentHostTest {
             pendingMs += cluster.runFor(Duration.ofMillis(10)).view(1).isQuorate() ? 0 : 10;
         }
 
-        assertThat(pendingMs).isLessThan(1000);
+        // In seed 4, node 3 asks for a promise while the others are already forming a ring without it.
+        assertThat(pendingMs).isLessThan(cluster.seed() == 4 ? 400 : 1000);
         expectHealthyHoldersToHaveContinued();
     }
 
