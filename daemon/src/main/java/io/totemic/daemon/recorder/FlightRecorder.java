@@ -46,6 +46,9 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     private static final int QUEUED_MAX = 1 << 14;
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS);
 
+    /** Without work, the thread still looks so often whether the time of day has been set. */
+    private static final long IDLE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     /** There are too many tokens to record each. */
     private static final long TOKEN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -87,6 +90,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
     private volatile boolean isClosing;
     private volatile boolean hasEnded;
     private volatile boolean isSyncDue;
+    private volatile boolean isIdle;
 
     /** Used only by the thread that syncs. */
     private boolean isSyncFailing;
@@ -186,7 +190,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
         }
         if (!queue.offer(happened)) {
             lost.set(true);
-        } else if (happened instanceof Event event && !event.isFrequent()) {
+        } else if (isIdle || (happened instanceof Event event && !event.isFrequent())) {
             LockSupport.unpark(writer);
         }
     }
@@ -253,7 +257,10 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
                 isSyncDue = true;
             }
             if (!isLast && drained < QUEUED_MAX) {
-                LockSupport.parkNanos(INTERVAL_NS);
+                isIdle = drained == 0;
+                // Read after the flag is set: a thread that adds something either sees the flag, or is seen here.
+                LockSupport.parkNanos(isIdle && queue.isEmpty() ? IDLE_INTERVAL_NS : INTERVAL_NS);
+                isIdle = false;
             }
         }
         append(file, nowNs(), false, TraceLines::end);
