@@ -7,7 +7,7 @@ package io.totemic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
-import io.totemic.protocol.TokenHint;
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
@@ -86,7 +86,7 @@ public final class ByteGroup {
      */
     public void multicastInOrder(
             final List<byte[]> payloads, final SendOptions options, final ActorRef<SentInOrder> replyTo) {
-        port.multicastInOrder(payloads, options, TokenHint.NONE, replyTo);
+        port.multicastInOrder(payloads, options, Dispatch.ORDINARY, replyTo);
     }
 
     /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */

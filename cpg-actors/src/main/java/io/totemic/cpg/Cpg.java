@@ -7,9 +7,9 @@ package io.totemic.cpg;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.Subscription;
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
-import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
@@ -97,7 +97,7 @@ public final class Cpg {
     public record MulticastInOrder(
             GroupMember member,
             SendOptions options,
-            TokenHint hint,
+            Dispatch dispatch,
             List<byte[]> payloads,
             ActorRef<SentInOrder> replyTo)
             implements Sending {}

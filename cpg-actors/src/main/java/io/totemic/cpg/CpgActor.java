@@ -13,6 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.group.GapListener;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
@@ -153,6 +154,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     core.onSynchronised(m, time.nowNs(), effects);
                     return applied();
                 })
+                .onMessage(ServiceEvent.GapReached.class, m -> {
+                    core.onGap(m, time.nowNs(), effects);
+                    return applied();
+                })
                 .onMessage(ServiceEvent.VerdictChanged.class, m -> {
                     core.onVerdict(m.verdict(), time.nowNs(), effects);
                     return applied();
@@ -250,6 +255,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         if (join.listener() instanceof PartListener) {
             core.onTakingParts(member);
         }
+        if (join.listener() instanceof GapListener) {
+            core.onWatchingGaps(member);
+        }
         clients.put(member, new Client(join));
         if (join.owner() != null) {
             getContext().watchWith(join.owner(), new Cpg.OwnerEnded(join.owner()));
@@ -307,7 +315,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         SendResult refusal = null;
         for (final byte[] payload : multicasts.payloads()) {
             final SendResult result = core.onMulticast(
-                    multicasts.member(), multicasts.options(), multicasts.hint(), payload, nextTicket++, effects);
+                    multicasts.member(), multicasts.options(), multicasts.dispatch(), payload, nextTicket++, effects);
             if (!result.isAccepted()) {
                 refusal = result;
                 break;

@@ -11,6 +11,7 @@ import io.totemic.cpg.core.CpgSettings;
 import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.SentBytes;
 import io.totemic.protocol.Alarm;
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
@@ -19,7 +20,6 @@ import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
-import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -113,6 +113,7 @@ class CpgActorTest {
                 synchronised(),
                 new ServiceEvent.VerdictChanged(new QuorumVerdict(QuorumVerdict.State.QUORATE, 2, 2, 2)),
                 new ServiceEvent.MessagesDelivered(List.of()),
+                new ServiceEvent.GapReached(RING, 1),
                 new ServiceEvent.CreditReturned(1)));
         assertThat(messages.stream().map(Object::getClass).toList())
                 .as("an example of each message")
@@ -233,7 +234,7 @@ class CpgActorTest {
         final byte[] quarter = new byte[(int) CpgSettings.DEFAULT.creditBytes() / 4 - 100];
         final List<byte[]> payloads = List.of(quarter, quarter, quarter, quarter, quarter, new byte[1]);
 
-        line.send(new Cpg.MulticastInOrder(member, SendOptions.AGREED, TokenHint.NONE, payloads, sent.getRef()));
+        line.send(new Cpg.MulticastInOrder(member, SendOptions.AGREED, Dispatch.ORDINARY, payloads, sent.getRef()));
         actor.run(new Cpg.SendsWaiting(line));
 
         final SentInOrder answer = sent.receiveMessage();

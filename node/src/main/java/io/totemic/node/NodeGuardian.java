@@ -33,6 +33,8 @@ import io.totemic.settings.NodeSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.RetransmitTrackerActor;
+import io.totemic.totem.SequencerActor;
+import io.totemic.totem.SequencerCommand;
 import io.totemic.totem.SyncBarrierActor;
 import io.totemic.totem.TokenHolderActor;
 import io.totemic.totem.TrackerCommand;
@@ -280,12 +282,14 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
         final ActorRef<TrackerCommand> trackerCommands = tracker.narrow();
         final ActorRef<HolderCommand> holderCommands = holder.narrow();
+        final ActorRef<SequencerCommand> sequencer =
+                spawn(SequencerActor.create(self, runtime.time(), trackerCommands), "sequencer");
         final ActorRef<ServiceEvent> cpgEvents = cpg.narrow();
         final ActorRef<ServiceEvent> votequorumEvents = votequorum.narrow();
         final ActorRef<SealRing> seals = holder.narrow();
         membership.tell(new MembershipActor.Wire(tracker.narrow(), seals));
         tracker.tell(new TrackerCommand.Wire(membership, holderCommands, barrier));
-        holder.tell(new HolderCommand.Wire(membership, trackerCommands, cpgEvents));
+        holder.tell(new HolderCommand.Wire(membership, trackerCommands, sequencer, cpgEvents));
         final Map<ServiceId, ActorRef<ServiceEvent>> events = new EnumMap<>(ServiceId.class);
         events.put(ServiceId.CPG, cpgEvents);
         events.put(ServiceId.VOTEQUORUM, votequorumEvents);
@@ -306,6 +310,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 membership,
                 trackerCommands,
                 holderCommands,
+                sequencer,
                 votequorum.narrow(),
                 runtime.probe()::paused,
                 thrown -> failStop.fail("ring loop", thrown));

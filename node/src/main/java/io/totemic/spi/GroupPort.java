@@ -9,8 +9,8 @@ import io.totemic.calls.NodeFutures;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
 import io.totemic.cpg.core.Lag;
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.ReadFence;
-import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
@@ -28,18 +28,18 @@ import org.apache.pekko.actor.typed.ActorRef;
 @InternalApi
 public record GroupPort(GroupMember self, SendLine sends, NodeFutures futures) {
 
-    /** The same with a hint for the token. */
+    /** Sends these messages in order. A member whose messages are not ordinary must watch gaps. */
     public void multicastInOrder(
             final List<byte[]> payloads,
             final SendOptions options,
-            final TokenHint hint,
+            final Dispatch dispatch,
             final ActorRef<SentInOrder> replyTo) {
         if (options.isDeliveryAwaited()) {
             throw new IllegalArgumentException("the delivery of messages that are sent in order cannot be awaited");
         }
         Objects.requireNonNull(replyTo, "replyTo");
         payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
-        sends.send(new Cpg.MulticastInOrder(self, options, hint, payloads, replyTo));
+        sends.send(new Cpg.MulticastInOrder(self, options, dispatch, payloads, replyTo));
     }
 
     /**

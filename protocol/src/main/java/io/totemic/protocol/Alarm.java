@@ -8,9 +8,14 @@ package io.totemic.protocol;
 public interface Alarm {
 
     /**
-     * Sets the time at which the alarm fires, replacing an earlier one. It fires once.
+     * Sets the time at which the alarm fires, replacing an earlier one. It fires once, up to a millisecond late.
      *
      * @param dueNs time in ns on the clock of {@link RingTime#nowNs()}; {@code Deadlines.NONE} disarms the alarm
      */
     void set(long dueNs);
+
+    /** Like {@link #set}, but without that delay. The loop then polls its sockets during the last millisecond. */
+    default void setExactly(final long dueNs) {
+        set(dueNs);
+    }
 }

@@ -118,7 +118,13 @@ public enum Capability {
     KEEPERS(33),
 
     /** A topic knows how far it is confirmed, so that a new life gives no event a place that another may have had. */
-    CONFIRMED_EVENTS(34);
+    CONFIRMED_EVENTS(34),
+
+    /** Replicas apply nothing that follows a missing frame, so a write can be confirmed before all nodes have it. */
+    STOP_AT_GAPS(35),
+
+    /** A node can reserve the token, and number the messages of all replicas. Needs {@link #STOP_AT_GAPS}. */
+    SEQUENCER(36);
 
     private final int number;
 

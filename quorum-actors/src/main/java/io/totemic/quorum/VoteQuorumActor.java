@@ -183,6 +183,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                     return applied();
                 })
                 .onMessage(ServiceEvent.CreditReturned.class, m -> this)
+                .onMessage(ServiceEvent.GapReached.class, m -> this)
                 .onMessage(ServiceEvent.VerdictChanged.class, m -> this)
                 .onMessage(VoteQuorum.DeadlinesDue.class, m -> {
                     core.onTime(m.nowNs(), effects);

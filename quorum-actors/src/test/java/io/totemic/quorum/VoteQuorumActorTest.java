@@ -146,6 +146,7 @@ class VoteQuorumActorTest {
                 synchronised(),
                 new ServiceEvent.VerdictChanged(null),
                 new ServiceEvent.MessagesDelivered(List.of()),
+                new ServiceEvent.GapReached(RING, 1),
                 new ServiceEvent.CreditReturned(1),
                 new VoteQuorum.RegisterDevice("witness", device.getRef()),
                 new VoteQuorum.PollDevice("witness", true, RING, device.getRef()),

@@ -33,6 +33,9 @@ public sealed interface BarrierCommand extends ProtocolMessage {
     /** From the tracker: a configuration, in one sequence with the frames. */
     record DeliverConfiguration(Configuration configuration) implements BarrierCommand {}
 
+    /** From the tracker: a gap, in one sequence with the frames. */
+    record DeliverGap(ServiceEvent.GapReached gap) implements BarrierCommand {}
+
     /** From the tracker, after the frames that the fence covers; see {@link TrackerCommand.Fence}. */
     record PassFence(ReadFence fence, Consumer<Optional<ReadFence>> client) implements BarrierCommand {}
 

@@ -9,6 +9,7 @@ import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.TokenHoldCancel;
+import io.totemic.totem.core.ForwardProgress;
 import io.totemic.totem.core.OldFrame;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
@@ -22,11 +23,17 @@ public sealed interface HolderCommand extends ProtocolMessage {
 
     /** First message: the actors that the holder sends to; credit is returned to {@code cpg}. */
     record Wire(
-            ActorRef<MembershipActor.Command> membership, ActorRef<TrackerCommand> tracker, ActorRef<ServiceEvent> cpg)
+            ActorRef<MembershipActor.Command> membership,
+            ActorRef<TrackerCommand> tracker,
+            ActorRef<SequencerCommand> sequencer,
+            ActorRef<ServiceEvent> cpg)
             implements HolderCommand {}
 
     /** From the tracker: a token, after the tracker's half of the visit. */
     record TokenArrived(TokenArrival arrival) implements HolderCommand {}
+
+    /** From the tracker: forwards of this node were numbered or confirmed. */
+    record Progressed(ForwardProgress progress) implements HolderCommand {}
 
     /** From the tracker: the node has entered GATHER. */
     record SuspendPassed() implements HolderCommand {}

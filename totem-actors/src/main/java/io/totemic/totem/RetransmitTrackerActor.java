@@ -12,6 +12,7 @@ import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.RetransmitTracker;
+import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.TotemSettings;
 import io.totemic.totem.core.TrackerEffect;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +73,22 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                 })
                 .onMessage(TrackerCommand.Originated.class, m -> {
                     core.onOriginated(m.ringId(), m.frames(), effects);
+                    return applied();
+                })
+                .onMessage(TrackerCommand.Numbered.class, m -> {
+                    core.onNumbered(m.frames(), effects);
+                    return applied();
+                })
+                .onMessage(TrackerCommand.ReceiptReceived.class, m -> {
+                    core.onReceipt(m.receipt(), effects);
+                    return applied();
+                })
+                .onMessage(TrackerCommand.OpenForwards.class, m -> {
+                    core.onOpenForwards(m.forwards());
+                    return applied();
+                })
+                .onMessage(TrackerCommand.ForwardDropped.class, m -> {
+                    core.onForwardDropped();
                     return applied();
                 })
                 .onMessage(TrackerCommand.Fence.class, m -> {
@@ -143,6 +160,32 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     @Override
     public void retransmit(final TrackerEffect.Retransmit effect) {
         frames.multicast(effect.frames());
+    }
+
+    @Override
+    public void sendNumbered(final TrackerEffect.SendNumbered effect) {
+        effect.frames().forEach(probe::originated);
+        frames.multicastAtOnce(effect.frames());
+    }
+
+    @Override
+    public void sendReceipt(final TrackerEffect.SendReceipt effect) {
+        frames.sendReceipt(effect.targets(), effect.receipt());
+    }
+
+    @Override
+    public void reportProgress(final TrackerEffect.ReportProgress effect) {
+        holder.tell(new HolderCommand.Progressed(effect.progress()));
+    }
+
+    @Override
+    public void deliverGap(final TrackerEffect.DeliverGap effect) {
+        barrier.tell(new BarrierCommand.DeliverGap(new ServiceEvent.GapReached(effect.ringId(), effect.seq())));
+    }
+
+    @Override
+    public void deliverUnnumbered(final TrackerEffect.DeliverUnnumbered effect) {
+        barrier.tell(new BarrierCommand.DeliverFrames(effect.frames()));
     }
 
     @Override

@@ -74,6 +74,10 @@ public final class SyncBarrierActor extends AbstractBehavior<BarrierCommand> imp
                     core.onConfiguration(m.configuration(), effects);
                     return applied();
                 })
+                .onMessage(BarrierCommand.DeliverGap.class, m -> {
+                    core.onGap(m.gap(), effects);
+                    return applied();
+                })
                 .onMessage(BarrierCommand.SuspendPassed.class, m -> {
                     core.onSuspended(effects);
                     return applied();

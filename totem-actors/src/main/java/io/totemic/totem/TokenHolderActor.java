@@ -18,6 +18,7 @@ import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.StallWatch;
 import io.totemic.totem.core.TokenHolder;
 import io.totemic.totem.core.TotemSettings;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -45,6 +46,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
     private final Effects<HolderEffect> effects = new Effects<>();
     private ActorRef<MembershipActor.Command> membership;
     private ActorRef<TrackerCommand> tracker;
+    private ActorRef<SequencerCommand> sequencer;
     private ActorRef<ServiceEvent> cpg;
 
     /** The behaviour of one node's holder, to be run on the ring loop of that node. */
@@ -86,6 +88,10 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
                     core.onSubmit(m.messages(), time.nowNs(), effects);
                     return applied();
                 })
+                .onMessage(HolderCommand.Progressed.class, m -> {
+                    core.onProgress(m.progress(), time.nowNs(), effects);
+                    return applied();
+                })
                 .onMessage(HolderCommand.Throttle.class, m -> {
                     core.onThrottle(m.isThrottled(), time.nowNs(), effects);
                     return applied();
@@ -101,6 +107,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
                 })
                 .onMessage(HolderCommand.SuspendPassed.class, m -> {
                     core.onSuspend();
+                    sequencer.tell(new SequencerCommand.SuspendPassed());
                     return applied();
                 })
                 .onMessage(SealRing.class, m -> {
@@ -134,6 +141,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
                 .onMessage(HolderCommand.Wire.class, m -> {
                     membership = m.membership();
                     tracker = m.tracker();
+                    sequencer = m.sequencer();
                     cpg = m.cpg();
                     return this;
                 })
@@ -147,7 +155,12 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
             membership.tell(new MembershipActor.RingStalled(
                     stall.ringId(), stall.sinceNs(), stall.missingSinceNs(), stall.aru()));
         }
-        alarm.set(Math.min(core.nextDeadlineNs(), core.stalls().nextNs()));
+        final long dueNs = Math.min(core.nextDeadlineNs(), core.stalls().nextNs());
+        if (core.isKeepingToken()) {
+            alarm.setExactly(dueNs);
+        } else {
+            alarm.set(dueNs);
+        }
         lease.rotated(core.ringId(), core.leaseSinceNs(), core.tokenCameNs(), core.leaseTermNs());
         if (core.leaseTermNs() != tokenNs || lease.termNs() != leaseNs) {
             tokenNs = core.leaseTermNs();
@@ -173,6 +186,35 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
     @Override
     public void originated(final HolderEffect.Originated effect) {
         tracker.tell(new TrackerCommand.Originated(effect.ringId(), effect.frames()));
+    }
+
+    @Override
+    public void sendForward(final HolderEffect.SendForward effect) {
+        if (effect.target().equals(effect.forward().sender())) {
+            sequencer.tell(new SequencerCommand.ForwardsReceived(List.of(effect.forward())));
+        } else {
+            frames.sendForward(effect.target(), effect.forward());
+        }
+    }
+
+    @Override
+    public void sendConfirmation(final HolderEffect.SendConfirmation effect) {
+        frames.sendReceipt(effect.targets(), effect.receipt());
+    }
+
+    @Override
+    public void startSequencer(final HolderEffect.StartSequencer effect) {
+        sequencer.tell(new SequencerCommand.Granted(effect.grant()));
+    }
+
+    @Override
+    public void recallToken(final HolderEffect.RecallToken effect) {
+        sequencer.tell(new SequencerCommand.TokenWanted());
+    }
+
+    @Override
+    public void passOpenForwards(final HolderEffect.PassOpenForwards effect) {
+        tracker.tell(new TrackerCommand.OpenForwards(effect.forwards()));
     }
 
     @Override

@@ -5,8 +5,11 @@
 package io.totemic.totem;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import java.util.List;
@@ -28,4 +31,15 @@ public interface TotemFrames {
 
     /** To all other nodes. */
     void broadcastTokenHoldCancel(TokenHoldCancel message);
+
+    /** To the sequencer, which is another node. */
+    void sendForward(NodeId target, Forward forward);
+
+    /** To each of these other nodes. */
+    void sendReceipt(NodeSet targets, Receipt receipt);
+
+    /** Like {@link #multicast}, before anything is delivered here. */
+    default void multicastAtOnce(final List<RegularMessage> frames) {
+        multicast(frames);
+    }
 }

@@ -8,7 +8,9 @@ import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.TotemSettings;
 import java.util.List;
@@ -34,6 +36,18 @@ public sealed interface TrackerCommand extends ProtocolMessage {
 
     /** From the holder: frames that it has numbered and sent. */
     record Originated(RingId ringId, List<RegularMessage> frames) implements TrackerCommand {}
+
+    /** From the sequencer: frames that it has numbered, and that are still to be sent. */
+    record Numbered(List<RegularMessage> frames) implements TrackerCommand {}
+
+    /** From the sequencer, to be counted. */
+    record ForwardDropped() implements TrackerCommand {}
+
+    /** A receipt from the network. */
+    record ReceiptReceived(Receipt receipt) implements TrackerCommand {}
+
+    /** From the holder, before the seal: forwards that it has not seen numbered. */
+    record OpenForwards(List<Forward> forwards) implements TrackerCommand {}
 
     /** From the holder, after everything that it has numbered: seal the old ring and report. */
     record SealPassed(RingId attempt) implements TrackerCommand {}

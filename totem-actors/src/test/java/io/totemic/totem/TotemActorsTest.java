@@ -20,13 +20,18 @@ import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.protocol.message.Reservation;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.totem.core.FlowLimits;
+import io.totemic.totem.core.ForwardProgress;
 import io.totemic.totem.core.LossLimits;
 import io.totemic.totem.core.OutgoingMessage;
+import io.totemic.totem.core.Sequencer;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import io.totemic.totem.core.TokenArrival;
@@ -44,7 +49,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** The wiring of the three actors: every message has a handler, and effects reach the right actor. */
+/** The wiring of the four actors: every message has a handler, and effects reach the right actor. */
 class TotemActorsTest {
 
     private static final NodeId SELF = new NodeId(1);
@@ -62,6 +67,7 @@ class TotemActorsTest {
     private final TestInbox<MembershipActor.Command> membership = TestInbox.create();
     private final TestInbox<HolderCommand> holder = TestInbox.create();
     private final TestInbox<TrackerCommand> tracker = TestInbox.create();
+    private final TestInbox<SequencerCommand> sequencer = TestInbox.create();
     private final TestInbox<BarrierCommand> barrier = TestInbox.create();
     private final TestInbox<ServiceEvent> votequorum = TestInbox.create();
     private final TestInbox<ServiceEvent> cpg = TestInbox.create();
@@ -89,6 +95,16 @@ class TotemActorsTest {
         @Override
         public void sendToken(final NodeId target, final OrfToken token) {
             sent.add("token to " + target);
+        }
+
+        @Override
+        public void sendForward(final NodeId target, final Forward forward) {
+            sent.add("forward to " + target);
+        }
+
+        @Override
+        public void sendReceipt(final NodeSet targets, final Receipt receipt) {
+            sent.add("receipt to " + targets);
         }
 
         @Override
@@ -120,14 +136,19 @@ class TotemActorsTest {
                         new TrackerCommand.TokenReceived(token(0)),
                         new TrackerCommand.Originated(RING, List.of(frame(1))),
                         new TrackerCommand.FramesReceived(List.of(frame(1))),
+                        new TrackerCommand.Numbered(List.of(frame(2))),
+                        new TrackerCommand.ForwardDropped(),
+                        new TrackerCommand.ReceiptReceived(new Receipt(SELF, RING, 2, 2)),
+                        new TrackerCommand.OpenForwards(List.of()),
                         new TrackerCommand.SettingsChanged(SETTINGS),
                         new TrackerCommand.GetStatus(status.getRef())));
 
         assertThat(names(holder))
                 .containsExactly("SuspendPassed", "RecoverPassed", "StartTokenPassed", "InstallPassed", "TokenArrived");
-        assertThat(names(barrier)).containsExactly("SuspendPassed", "DeliverConfiguration", "DeliverFrames");
+        assertThat(names(barrier))
+                .containsExactly("SuspendPassed", "DeliverConfiguration", "DeliverFrames", "DeliverFrames");
         assertThat(names(membership)).containsExactly("RingSealed");
-        assertThat(status.getAllReceived()).containsExactly(new TrackerStatus(1, 1, 0, 0, 0, 0, 0, new TreeMap<>()));
+        assertThat(status.getAllReceived()).containsExactly(new TrackerStatus(1, 1, 1, 0, 0, 0, 0, new TreeMap<>()));
         assertUnhandled(actor, new SealRing(RING));
     }
 
@@ -140,7 +161,7 @@ class TotemActorsTest {
                 actor,
                 List.of(HolderCommand.class, SealRing.class),
                 List.of(
-                        new HolderCommand.Wire(membership.getRef(), tracker.getRef(), cpg.getRef()),
+                        new HolderCommand.Wire(membership.getRef(), tracker.getRef(), sequencer.getRef(), cpg.getRef()),
                         new HolderCommand.SuspendPassed(),
                         new SealRing(RING),
                         new HolderCommand.RecoverPassed(PLAN, List.of()),
@@ -152,6 +173,7 @@ class TotemActorsTest {
                         new HolderCommand.InstallPassed(PLAN),
                         new HolderCommand.Synchronised(RING),
                         new HolderCommand.Throttle(false),
+                        new HolderCommand.Progressed(new ForwardProgress(0, 0, 0, ForwardProgress.News.NUMBERED)),
                         new HolderCommand.Submit(new OutgoingMessage(ServiceId.CPG, new byte[3])),
                         arrived(4),
                         new HolderCommand.HoldCancelReceived(new TokenHoldCancel(SELF, RING)),
@@ -169,6 +191,28 @@ class TotemActorsTest {
     }
 
     @Test
+    void shouldHandleEveryMessageOfTheSequencer() {
+        final OrfToken reserved =
+                token(0).edit().reservation(new Reservation(1, 0, 500)).build();
+        final Forward forward = new Forward(SELF, RING, 0, 1, 0, 0, false, new byte[1]);
+
+        runAll(
+                BehaviorTestKit.create(SequencerActor.create(SELF, time, tracker.getRef())),
+                List.of(SequencerCommand.class),
+                List.of(
+                        new SequencerCommand.Granted(new Sequencer.Grant(reserved, ALONE, 1)),
+                        new SequencerCommand.ForwardsReceived(List.of(forward, forward)),
+                        new SequencerCommand.ReceiptReceived(new Receipt(SELF, RING, 1, 0)),
+                        new SequencerCommand.RestOver(),
+                        new SequencerCommand.TokenWanted(),
+                        new SequencerCommand.TokenReturned(
+                                reserved.edit().tokenSeq(1).build()),
+                        new SequencerCommand.SuspendPassed()));
+
+        assertThat(names(tracker)).containsExactly("ForwardDropped", "Numbered", "TokenReceived");
+    }
+
+    @Test
     void shouldHandleEveryMessageOfTheBarrier() {
         final LeaseTerm lease = new LeaseTerm(() -> 0);
         final TestInbox<Long> told = TestInbox.create();
@@ -183,6 +227,7 @@ class TotemActorsTest {
                                 holder.getRef(),
                                 Map.of(ServiceId.VOTEQUORUM, votequorum.getRef(), ServiceId.CPG, cpg.getRef())),
                         new BarrierCommand.SuspendPassed(),
+                        new BarrierCommand.DeliverGap(new ServiceEvent.GapReached(RING, 1)),
                         new BarrierCommand.PassFence(new ReadFence(RING, 0, () -> 0), fence -> {}),
                         new BarrierCommand.DeliverConfiguration(new RegularConfiguration(RING, ALONE, ALONE)),
                         new BarrierCommand.ChangeConsensus(600_000_000L, told.getRef()),
@@ -196,7 +241,8 @@ class TotemActorsTest {
         assertHandled(actor);
 
         assertThat(names(votequorum)).containsExactly("DeliverySuspended", "ConfigurationChanged", "Synchronised");
-        assertThat(names(cpg)).containsExactly("DeliverySuspended", "ConfigurationChanged", "Synchronised");
+        assertThat(names(cpg))
+                .containsExactly("DeliverySuspended", "GapReached", "ConfigurationChanged", "Synchronised");
         assertThat(holder.getAllReceived()).containsExactly(new HolderCommand.Synchronised(RING));
         assertThat(told.getAllReceived()).containsExactly(600_000_000L);
     }

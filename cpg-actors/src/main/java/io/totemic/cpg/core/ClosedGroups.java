@@ -6,13 +6,13 @@ package io.totemic.cpg.core;
 
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Configuration;
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
-import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
@@ -101,6 +101,11 @@ public final class ClosedGroups {
         locals.find(member).takesParts = true;
     }
 
+    /** The member, which has just been created, is told of gaps. */
+    public void onWatchingGaps(final GroupMember member) {
+        locals.find(member).watchesGaps = true;
+    }
+
     /** Makes the member leave, unless it is already leaving; returns false if it is not on this node. */
     public boolean onLeave(final GroupMember member, final Effects<CpgEffect> out) {
         final LocalMember local = locals.find(member);
@@ -166,14 +171,14 @@ public final class ClosedGroups {
             final byte[] payload,
             final long ticket,
             final Effects<CpgEffect> out) {
-        return onMulticast(member, options, TokenHint.NONE, payload, ticket, out);
+        return onMulticast(member, options, Dispatch.ORDINARY, payload, ticket, out);
     }
 
-    /** The same with a hint for the token. */
+    /** The same for a message that need not be an ordinary one. */
     public SendResult onMulticast(
             final GroupMember member,
             final SendOptions options,
-            final TokenHint hint,
+            final Dispatch dispatch,
             final byte[] payload,
             final long ticket,
             final Effects<CpgEffect> out) {
@@ -188,7 +193,7 @@ public final class ClosedGroups {
             }
             return refusal;
         }
-        outbox.send(local, options, hint, payload, ticket, out);
+        outbox.send(local, options, dispatch, payload, ticket, out);
         return options.isDeliveryAwaited() ? null : SendResult.Accepted.INSTANCE;
     }
 
@@ -420,6 +425,16 @@ public final class ClosedGroups {
                     new MembershipChange(group, directory.membersOf(group), new TreeMap<>(), new TreeMap<>()),
                     nowNs,
                     out);
+        }
+    }
+
+    /** A frame is missing here. Members that watch gaps receive an empty message from themselves in its place. */
+    public void onGap(final ServiceEvent.GapReached gap, final long nowNs, final Effects<CpgEffect> out) {
+        final Position position = new Position(gap.ringId(), gap.seq(), 0);
+        for (final LocalMember local : locals.all()) {
+            if (local.watchesGaps && local.isJoined) {
+                tell(local, new MemberEvent.Delivered(local.group, local.member, position, new byte[0]), nowNs, out);
+            }
         }
     }
 

@@ -52,6 +52,9 @@ final class LocalMember {
     /** Whether it receives large messages in parts. */
     boolean takesParts;
 
+    /** Whether it is told of gaps. */
+    boolean watchesGaps;
+
     Lag lag = Lag.NONE;
 
     /** Whether the other nodes were last told that it is behind. */

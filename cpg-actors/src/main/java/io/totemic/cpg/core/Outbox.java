@@ -4,9 +4,9 @@
  */
 package io.totemic.cpg.core;
 
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
-import io.totemic.protocol.TokenHint;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
@@ -56,7 +56,7 @@ final class Outbox {
     void send(
             final LocalMember local,
             final SendOptions options,
-            final TokenHint hint,
+            final Dispatch dispatch,
             final byte[] payload,
             final long ticket,
             final Effects<CpgEffect> out) {
@@ -70,7 +70,9 @@ final class Outbox {
             submitChunks(local, out);
         } else {
             local.sent.addLast(payload);
-            submit(new OutgoingMessage(ServiceId.CPG, options.guarantee(), local.multicastHeader, payload, hint), out);
+            submit(
+                    new OutgoingMessage(ServiceId.CPG, options.guarantee(), local.multicastHeader, payload, dispatch),
+                    out);
         }
     }
 

@@ -66,6 +66,7 @@ public final class AeronLinks implements Links {
     private static final int LONGEST_DATA_FRAME_BYTES = 65504 - 32;
     private static final long SOCKET_READING_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long RESUBSCRIBE_LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long SHORT_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final long INSPECTION_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long REBUILD_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -324,6 +325,10 @@ public final class AeronLinks implements Links {
                 advanceResubscription();
                 return work + 1;
             }
+            if (session.rejoinIfOverrun(nowNs)) {
+                counters.increment(Counter.RESUBSCRIPTIONS);
+                dataHandler = newDataAssembler();
+            }
             awaited.send(this::isConnected, this::sendAwaited, System.nanoTime());
             return work + takeMoreIn(datagramsBefore) + sendMore();
         } catch (final RuntimeException | InternalError failure) {
@@ -366,6 +371,13 @@ public final class AeronLinks implements Links {
             session.driver().receive();
         }
         return taken;
+    }
+
+    @Override
+    public void flush() {
+        if (session != null) {
+            session.driver().send();
+        }
     }
 
     private int sendMore() {
@@ -430,9 +442,14 @@ public final class AeronLinks implements Links {
         if (session == null || isResubscribing || !queue.isEmpty()) {
             return false;
         }
-        watch.await(waitNs);
+        watch.await(waitNs <= SHORT_SLEEP_NS || maySleepLong() ? waitNs : SHORT_SLEEP_NS);
         port.reader().readAll();
         return true;
+    }
+
+    /** Pings of redundant links, and the setup of a stream, would come too late after a long sleep. */
+    private boolean maySleepLong() {
+        return !settings.plan().links().isRedundant() && session.isConnectedTo(peers.size());
     }
 
     @Override
@@ -558,8 +575,12 @@ public final class AeronLinks implements Links {
         }
     }
 
+    private FragmentHandler newDataAssembler() {
+        return new BoundedAssembler(this::onData, LONGEST_DATA_FRAME_BYTES, counters);
+    }
+
     private void newAssemblers() {
-        dataHandler = new BoundedAssembler(this::onData, LONGEST_DATA_FRAME_BYTES, counters);
+        dataHandler = newDataAssembler();
         peerHandler = new BoundedAssembler(this::onPeerFrame, LONGEST_FRAME_BYTES, counters);
     }
 

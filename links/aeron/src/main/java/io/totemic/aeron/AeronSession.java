@@ -5,8 +5,10 @@
 package io.totemic.aeron;
 
 import io.aeron.Aeron;
+import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FragmentHandler;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.totem.link.SharedFolder;
@@ -21,6 +23,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+import org.agrona.concurrent.status.AtomicCounter;
 
 /**
  * One instance of driver and client with their streams. If either fails, the session is closed and another one is
@@ -55,6 +58,8 @@ final class AeronSession implements AutoCloseable {
     private OutgoingStream[] toPeers = {};
     private final IncomingStream dataIn;
     private final IncomingStream fromPeers;
+    private final AtomicCounter overruns;
+    private final OverrunWatch overrunWatch = new OverrunWatch(System.nanoTime());
     private boolean isAllOpen;
 
     private AeronSession(
@@ -78,6 +83,7 @@ final class AeronSession implements AutoCloseable {
                 () -> port.newSession(DATA_STREAM, LinkPort.EVERYONE),
                 port::datagramBytes);
         this.port = port;
+        overruns = driver.context().systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
         change(settings);
     }
 
@@ -117,6 +123,7 @@ final class AeronSession implements AutoCloseable {
                 driverContext(port, errors, directory, new SteadyClock(System::currentTimeMillis, System::nanoTime)));
         Aeron aeron = null;
         try {
+            SparseFile.releaseEmptyPages(Path.of(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE));
             aeron = Aeron.connect(clientContext(errors, driver));
             final AeronSession session = new AeronSession(settings, port, errors, driver, aeron);
             session.awaitOpen();
@@ -253,12 +260,22 @@ final class AeronSession implements AutoCloseable {
         isAllOpen = false;
     }
 
+    /** Joins the data streams at their live position if a sender is beyond the window; returns whether it does. */
+    boolean rejoinIfOverrun(final long nowNs) {
+        final boolean isOverrun = overrunWatch.mustRejoin(overruns.get(), nowNs);
+        if (isOverrun) {
+            dataIn.reopen();
+            isAllOpen = false;
+        }
+        return isOverrun;
+    }
+
     void reopen(final OutgoingStream stream) {
         stream.reopen();
         isAllOpen = false;
     }
 
-    /** Whether every stream is connected to its peers; for tests. */
+    /** Whether every stream is connected to its peers. */
     boolean isConnectedTo(final int peersExpected) {
         boolean isConnected = data.isConnected() && dataIn.images() >= peersExpected;
         isConnected &= fromPeers.images() >= peersExpected;

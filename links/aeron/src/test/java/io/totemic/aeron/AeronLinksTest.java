@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +147,29 @@ final class AeronLinksTest {
             bench.await(() -> bench.data.get(2).size() == 60);
             assertThat(bench.data.get(2))
                     .isEqualTo(IntStream.range(0, 60).boxed().collect(Collectors.toList()));
+        }
+    }
+
+    @Test
+    void shouldRejoinASenderThatHasOverrunTheWindow() {
+        try (LinkBench bench = new LinkBench(3, 35416, WINDOW, EACH)) {
+            bench.isPaused[3] = true;
+            // More than the socket of node 3 keeps.
+            for (int sentBytes = 0; sentBytes < 20 * WINDOW; sentBytes += 1400) {
+                bench.node(1).multicastData(LinkBench.frame(0, 1400), 0, 1400);
+                bench.turn();
+            }
+            bench.isPaused[3] = false;
+            final long beganNs = System.nanoTime();
+
+            bench.await(() -> {
+                bench.node(1).multicastData(LinkBench.frame(-1, 64), 0, 64);
+                return bench.data.get(2).contains(-1);
+            });
+
+            assertThat(bench.node(3).counters().get(Counter.RESUBSCRIPTIONS)).isOne();
+            // Aeron by itself takes a second.
+            assertThat(Duration.ofNanos(System.nanoTime() - beganNs)).isLessThan(Duration.ofMillis(700));
         }
     }
 

@@ -7,11 +7,13 @@ package io.totemic.protocol.codec;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Pulse;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -36,6 +38,12 @@ public final class FrameCodec {
         }
         if (message instanceof OrfToken token) {
             return OrfTokenCodec.encode(token, buffer, offset);
+        }
+        if (message instanceof Forward forward) {
+            return ForwardCodec.encode(forward, buffer, offset);
+        }
+        if (message instanceof Receipt receipt) {
+            return ReceiptCodec.encode(receipt, buffer, offset);
         }
         if (message instanceof Join join) {
             return JoinCodec.encode(join, buffer, offset);
@@ -68,7 +76,7 @@ public final class FrameCodec {
             final DirectBuffer buffer, final int offset, final int length, final KnownIds known) {
         final ByteOrder order = FrameLayout.orderOf(buffer, offset);
         return switch (buffer.getByte(offset + FrameLayout.TYPE_OFFSET)) {
-            case FrameLayout.TYPE_ORF_TOKEN -> OrfTokenCodec.decode(buffer, offset, order, known);
+            case FrameLayout.TYPE_ORF_TOKEN -> OrfTokenCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_MCAST -> RegularMessageCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_MERGE_DETECT -> MergeDetectCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_JOIN -> JoinCodec.decode(buffer, offset, length, order);
@@ -77,6 +85,8 @@ public final class FrameCodec {
             case FrameLayout.TYPE_NODELIST -> NodelistCodec.decode(buffer, offset, length, order);
             case FrameLayout.TYPE_PULSE -> PulseCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_BEACON -> BeaconCodec.decode(buffer, offset, order);
+            case FrameLayout.TYPE_FORWARD -> ForwardCodec.decode(buffer, offset, length, order, known);
+            case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.decode(buffer, offset, order, known);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

@@ -28,6 +28,8 @@ public final class FrameLayout {
     public static final int TYPE_NODELIST = 6;
     public static final int TYPE_PULSE = 7;
     public static final int TYPE_BEACON = 8;
+    public static final int TYPE_FORWARD = 9;
+    public static final int TYPE_RECEIPT = 10;
 
     /** Maximum number of nodes of a ring. */
     public static final int PROCESSOR_COUNT_MAX = 384;
@@ -69,6 +71,14 @@ public final class FrameLayout {
     public static final int TOKEN_RTR_LIST_OFFSET = 57;
     public static final int TOKEN_RTR_ENTRY_LENGTH = 16;
 
+    /** Offsets in the optional trailer of a token, relative to the end of its retransmit list. */
+    public static final int TOKEN_SEQUENCER_OFFSET = 0;
+
+    public static final int TOKEN_RESERVATION_OFFSET = 4;
+    public static final int TOKEN_PACKET_BYTES_OFFSET = 8;
+    public static final int TOKEN_VETO_OFFSET = 10;
+    public static final int TOKEN_TRAILER_LENGTH = 12;
+
     public static final int JOIN_SYSTEM_FROM_OFFSET = 13;
     public static final int JOIN_PROC_COUNT_OFFSET = 17;
     public static final int JOIN_FAILED_COUNT_OFFSET = 21;
@@ -103,9 +113,10 @@ public final class FrameLayout {
 
     private FrameLayout() {}
 
-    /** Maximum length of all frames other than data frames if no list has more than {@code nodes} entries. */
+    /** Maximum length of the frames that carry no messages, if no list has more than {@code nodes} entries. */
     public static int longestWithoutData(final int nodes) {
-        final int token = TOKEN_RTR_LIST_OFFSET + OrfToken.RETRANSMIT_ENTRIES_MAX * TOKEN_RTR_ENTRY_LENGTH;
+        final int token =
+                TOKEN_RTR_LIST_OFFSET + OrfToken.RETRANSMIT_ENTRIES_MAX * TOKEN_RTR_ENTRY_LENGTH + TOKEN_TRAILER_LENGTH;
         final int commitToken = COMMIT_LISTS_OFFSET + nodes * (Integer.BYTES + COMMIT_ENTRY_LENGTH);
         final int join = JOIN_LISTS_OFFSET + 2 * nodes * Integer.BYTES;
         final int mergeDetect = MERGE_DETECT_LENGTH + HEARING_LISTS_OFFSET + 2 * nodes * Integer.BYTES;

@@ -41,6 +41,8 @@ public final class FrameSanity {
             case FrameLayout.TYPE_NODELIST -> NodelistCodec.check(buffer, offset, length, order);
             case FrameLayout.TYPE_PULSE -> PulseCodec.check(buffer, offset, length, order);
             case FrameLayout.TYPE_BEACON -> BeaconCodec.check(buffer, offset, length, order);
+            case FrameLayout.TYPE_FORWARD -> ForwardCodec.check(buffer, offset, length);
+            case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.check(buffer, offset, length);
             default -> FrameFault.TYPE;
         };
     }

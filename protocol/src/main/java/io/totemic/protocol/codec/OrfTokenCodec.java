@@ -5,15 +5,21 @@
 package io.totemic.protocol.codec;
 
 import static io.totemic.protocol.codec.FrameLayout.*;
+import static io.totemic.protocol.codec.FrameLayout.TOKEN_PACKET_BYTES_OFFSET;
+import static io.totemic.protocol.codec.FrameLayout.TOKEN_RESERVATION_OFFSET;
+import static io.totemic.protocol.codec.FrameLayout.TOKEN_SEQUENCER_OFFSET;
+import static io.totemic.protocol.codec.FrameLayout.TOKEN_TRAILER_LENGTH;
+import static io.totemic.protocol.codec.FrameLayout.TOKEN_VETO_OFFSET;
 
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Reservation;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Frame type 0: 57 bytes and 16 bytes for each retransmit request. */
+/** Frame type 0: 57 bytes, 16 bytes for each retransmit request, and a trailer if there is a reservation or a veto. */
 final class OrfTokenCodec {
 
     private static final int[] NO_REQUESTS = {};
@@ -38,6 +44,14 @@ final class OrfTokenCodec {
             buffer.putInt(at + RING_ID_LENGTH, token.retransmitRequest(i), ByteOrder.LITTLE_ENDIAN);
             at += TOKEN_RTR_ENTRY_LENGTH;
         }
+        if (token.isReserved() || token.vetoHops() > 0) {
+            final Reservation reservation = token.reservation();
+            buffer.putInt(at + TOKEN_SEQUENCER_OFFSET, reservation.sequencer(), ByteOrder.LITTLE_ENDIAN);
+            buffer.putInt(at + TOKEN_RESERVATION_OFFSET, reservation.id(), ByteOrder.LITTLE_ENDIAN);
+            buffer.putChar(at + TOKEN_PACKET_BYTES_OFFSET, (char) reservation.packetBytes(), ByteOrder.LITTLE_ENDIAN);
+            buffer.putChar(at + TOKEN_VETO_OFFSET, (char) token.vetoHops(), ByteOrder.LITTLE_ENDIAN);
+            at += TOKEN_TRAILER_LENGTH;
+        }
         return at - offset;
     }
 
@@ -49,7 +63,8 @@ final class OrfTokenCodec {
         if (count < 0 || count > OrfToken.RETRANSMIT_ENTRIES_MAX) {
             return FrameFault.RANGE;
         }
-        if (length != TOKEN_RTR_LIST_OFFSET + count * TOKEN_RTR_ENTRY_LENGTH) {
+        final int end = TOKEN_RTR_LIST_OFFSET + count * TOKEN_RTR_ENTRY_LENGTH;
+        if (length != end && !(length == end + TOKEN_TRAILER_LENGTH && isTrailer(buffer, offset + end, order))) {
             return FrameFault.LENGTH;
         }
         return RingIdCodec.isSane(buffer, offset + TOKEN_RING_ID_OFFSET)
@@ -60,7 +75,31 @@ final class OrfTokenCodec {
                 : FrameFault.RANGE;
     }
 
-    static OrfToken decode(final DirectBuffer buffer, final int offset, final ByteOrder order, final KnownIds known) {
+    private static boolean isTrailer(final DirectBuffer buffer, final int at, final ByteOrder order) {
+        final Reservation reservation = reservationAt(buffer, at, order);
+        final int vetoHops = buffer.getChar(at + TOKEN_VETO_OFFSET, order);
+        return vetoHops <= FrameLayout.PROCESSOR_COUNT_MAX
+                && (reservation.sequencer() == 0
+                        ? vetoHops > 0
+                        : reservation.packetBytes() >= Reservation.PACKET_BYTES_MIN);
+    }
+
+    private static Reservation reservationAt(final DirectBuffer buffer, final int at, final ByteOrder order) {
+        final int sequencer = buffer.getInt(at + TOKEN_SEQUENCER_OFFSET, order);
+        return sequencer == 0
+                ? Reservation.NONE
+                : new Reservation(
+                        sequencer,
+                        buffer.getInt(at + TOKEN_RESERVATION_OFFSET, order),
+                        buffer.getChar(at + TOKEN_PACKET_BYTES_OFFSET, order));
+    }
+
+    static OrfToken decode(
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final ByteOrder order,
+            final KnownIds known) {
         final RingId ringId = RingIdCodec.decode(buffer, offset + TOKEN_RING_ID_OFFSET, order, known);
         final int count = buffer.getInt(offset + TOKEN_RTR_COUNT_OFFSET, order);
         int[] requests = count == 0 ? NO_REQUESTS : new int[count];
@@ -74,6 +113,8 @@ final class OrfTokenCodec {
             }
         }
         requests = kept == count ? requests : Arrays.copyOf(requests, kept);
+        final int trailer = offset + TOKEN_RTR_LIST_OFFSET + count * TOKEN_RTR_ENTRY_LENGTH;
+        final boolean hasTrailer = trailer < offset + length;
         return OrfToken.draft(known.node(buffer.getInt(offset + NODE_ID_OFFSET, order)), ringId)
                 .seq(buffer.getInt(offset + TOKEN_SEQ_OFFSET, order))
                 .tokenSeq(buffer.getInt(offset + TOKEN_TOKEN_SEQ_OFFSET, order))
@@ -84,6 +125,8 @@ final class OrfTokenCodec {
                 .fccMessages(buffer.getInt(offset + TOKEN_FCC_OFFSET, order))
                 .retransmitting(buffer.getInt(offset + TOKEN_RETRANS_FLAG_OFFSET, order) != 0)
                 .retransmitRequests(requests)
+                .reservation(hasTrailer ? reservationAt(buffer, trailer, order) : Reservation.NONE)
+                .vetoHops(hasTrailer ? buffer.getChar(trailer + TOKEN_VETO_OFFSET, order) : 0)
                 .build();
     }
 }

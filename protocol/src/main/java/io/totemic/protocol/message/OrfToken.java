@@ -25,6 +25,8 @@ import java.util.Arrays;
  * @param fccMessages flow-control count: number of messages sent in the last rotation
  * @param isRetransmitting whether a member still has messages of its old ring to send in RECOVERY
  * @param retransmitRequests the requested seqs, at most 30; not copied
+ * @param reservation which member keeps the right to number. Its frames may then be beyond {@code seq}
+ * @param vetoHops for how many more hops no reservation may begin or continue
  */
 public record OrfToken(
         NodeId sender,
@@ -36,7 +38,9 @@ public record OrfToken(
         int backlogMessages,
         int fccMessages,
         boolean isRetransmitting,
-        int[] retransmitRequests)
+        int[] retransmitRequests,
+        Reservation reservation,
+        int vetoHops)
         implements TotemMessage {
 
     /** Maximum number of retransmit requests in a token. */
@@ -67,7 +71,14 @@ public record OrfToken(
         draft.fccMessages = fccMessages;
         draft.isRetransmitting = isRetransmitting;
         draft.retransmitRequests = retransmitRequests;
+        draft.reservation = reservation;
+        draft.vetoHops = vetoHops;
         return draft;
+    }
+
+    /** Whether only a sequencer may number frames. */
+    public boolean isReserved() {
+        return reservation.sequencer() != 0;
     }
 
     /** Number of retransmit requests, 0..30. */
@@ -91,7 +102,8 @@ public record OrfToken(
         return "token " + ringId + " tokenSeq=" + Integer.toUnsignedString(tokenSeq) + " seq="
                 + Integer.toUnsignedString(seq) + " aru=" + Integer.toUnsignedString(aru) + "@"
                 + Integer.toUnsignedString(aruAddress) + " fcc=" + fccMessages + " backlog=" + backlogMessages
-                + (isRetransmitting ? " retransmitting" : "") + " rtr=" + Arrays.toString(retransmitRequests);
+                + (isRetransmitting ? " retransmitting" : "") + " rtr=" + Arrays.toString(retransmitRequests)
+                + (isReserved() ? " " + reservation : "") + (vetoHops > 0 ? " veto=" + vetoHops : "");
     }
 
     /** A mutable token. */
@@ -106,6 +118,8 @@ public record OrfToken(
         private int fccMessages;
         private boolean isRetransmitting;
         private int[] retransmitRequests = NO_REQUESTS;
+        private Reservation reservation = Reservation.NONE;
+        private int vetoHops;
 
         private Draft(final NodeId sender, final RingId ringId) {
             this.sender = sender;
@@ -161,6 +175,18 @@ public record OrfToken(
             return this;
         }
 
+        /** See {@link OrfToken#reservation()}. */
+        public Draft reservation(final Reservation value) {
+            reservation = value;
+            return this;
+        }
+
+        /** See {@link OrfToken#vetoHops()}. */
+        public Draft vetoHops(final int value) {
+            vetoHops = value;
+            return this;
+        }
+
         /** Creates the token. */
         public OrfToken build() {
             return new OrfToken(
@@ -173,7 +199,9 @@ public record OrfToken(
                     backlogMessages,
                     fccMessages,
                     isRetransmitting,
-                    retransmitRequests);
+                    retransmitRequests,
+                    reservation,
+                    vetoHops);
         }
     }
 }

@@ -6,4 +6,14 @@ package io.totemic.protocol.message;
 
 /** A frame of the Totem protocol. */
 public sealed interface TotemMessage
-        permits OrfToken, RegularMessage, MergeDetect, Join, CommitToken, TokenHoldCancel, Nodelist, Pulse, Beacon {}
+        permits OrfToken,
+                RegularMessage,
+                MergeDetect,
+                Join,
+                CommitToken,
+                TokenHoldCancel,
+                Nodelist,
+                Pulse,
+                Beacon,
+                Forward,
+                Receipt {}

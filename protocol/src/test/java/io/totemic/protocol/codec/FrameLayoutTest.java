@@ -12,9 +12,11 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -213,6 +215,24 @@ class FrameLayoutTest {
                         00000002 0000000000000009 51525354 61626364 00000001
                         00000000 0000000000000000 00000000 00000000 00000000
                         """),
+                frame("forward", new Forward(NODE_2, RING, 7, 8, 9, Forward.ANY, true, new byte[] {0x11}), """
+                        70c0 03 09 00 02000000 00000000
+                        01000000 0e0d0c0b0a000000
+                        07000000 08000000 09000000 ff 01 11
+                        """, """
+                        c070 03 09 00 00000002 00000000
+                        00000001 0000000a0b0c0d0e
+                        00000007 00000008 00000009 ff 01 11
+                        """),
+                frame("receipt", new Receipt(NODE_2, RING, 9, 8), """
+                        70c0 03 0a 00 02000000 00000000
+                        01000000 0e0d0c0b0a000000
+                        09000000 08000000
+                        """, """
+                        c070 03 0a 00 00000002 00000000
+                        00000001 0000000a0b0c0d0e
+                        00000009 00000008
+                        """),
                 frame("token hold cancel", new TokenHoldCancel(NODE_2, RING), """
                         70c0 03 05 00 02000000 00000000
                         01000000 0e0d0c0b0a000000
@@ -295,8 +315,10 @@ class FrameLayoutTest {
     void shouldKnowTheLongestFrameOfASmallRing() {
         final int[] requests =
                 IntStream.range(0, OrfToken.RETRANSMIT_ENTRIES_MAX).toArray();
-        final byte[] token = Frames.encode(
-                OrfToken.draft(NODE_1, RING).retransmitRequests(requests).build());
+        final byte[] token = Frames.encode(OrfToken.draft(NODE_1, RING)
+                .retransmitRequests(requests)
+                .vetoHops(3)
+                .build());
 
         assertThat(FrameLayout.longestWithoutData(3)).isEqualTo(token.length);
     }

@@ -20,6 +20,7 @@ import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.Nonce;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Reservation;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import java.nio.ByteBuffer;
@@ -129,6 +130,27 @@ class LaterBuildsTest {
             assertThat(Frames.check(appended(Frames.encode(message), 4, (byte) 1)))
                     .isEqualTo(FrameFault.LENGTH);
         }
+    }
+
+    /** A build without a sequencer drops a longer token. */
+    @Test
+    void shouldLengthenATokenOnlyForAReservationOrAVeto() {
+        final OrfToken plain = OrfToken.draft(NODE_1, RING).build();
+        final OrfToken reserved = plain.edit()
+                .reservation(new Reservation(2, -7, 60_000))
+                .vetoHops(3)
+                .build();
+        final byte[] frame = Frames.encode(reserved);
+
+        assertThat(Frames.encode(plain)).hasSize(FrameLayout.TOKEN_RTR_LIST_OFFSET);
+        assertThat(frame).endsWith(Frames.hex("02000000 f9ffffff 60ea 0300"));
+        assertThat(Frames.check(frame)).isNull();
+        assertThat(FrameCodec.decode(new UnsafeBuffer(frame), 0, frame.length))
+                .usingRecursiveComparison()
+                .isEqualTo(reserved);
+        assertThat(Frames.check(Frames.encode(
+                        plain.edit().reservation(new Reservation(2, 7, 1)).build())))
+                .isNotNull();
     }
 
     @Test

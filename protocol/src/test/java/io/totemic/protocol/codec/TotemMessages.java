@@ -19,6 +19,7 @@ import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Pulse;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -42,7 +43,8 @@ final class TotemMessages {
                 holdCancels(),
                 nodelists(),
                 pulses(),
-                beacons());
+                beacons(),
+                receipts());
     }
 
     static Arbitrary<NodeId> nodes() {
@@ -101,6 +103,11 @@ final class TotemMessages {
     static Arbitrary<Hearing> hearings() {
         return Combinators.combine(nodeSets(1), nodeSets(0), ringIds().injectNull(0.3), Arbitraries.of(true, false))
                 .as(Hearing::new);
+    }
+
+    static Arbitrary<Receipt> receipts() {
+        return Combinators.combine(nodes(), ringIds(), Arbitraries.integers(), Arbitraries.integers())
+                .as(Receipt::new);
     }
 
     static Arbitrary<TokenHoldCancel> holdCancels() {

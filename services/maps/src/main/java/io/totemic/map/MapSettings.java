@@ -43,6 +43,7 @@ public final class MapSettings<K, V> {
     private enum Option {
         DIRECT_CALLBACKS,
         LEASED_READS,
+        MAJORITY_CONFIRMATION,
         /** All builds have written the keys as the same bytes. */
         PRIMITIVE_KEYS
     }
@@ -178,13 +179,34 @@ public final class MapSettings<K, V> {
         return with(Option.LEASED_READS);
     }
 
+    /**
+     * A copy for a map in memory that may answer a call when a majority of its replicas has received it, instead of all
+     * nodes. A busy map then goes on while another host is silent, and on three nodes a call saves a network hop.
+     *
+     * <p><b>The last writes can be lost if a majority of the nodes dies at once.</b> Without this setting, one
+     * surviving node has them all. The setting holds for the calls of this node. A durable map always works this way.
+     *
+     * @throws IllegalArgumentException if the map has leased reads
+     */
+    public MapSettings<K, V> withMajorityConfirmation() {
+        return with(Option.MAJORITY_CONFIRMATION);
+    }
+
     private MapSettings<K, V> with(final Option option) {
         final Set<Option> all = EnumSet.of(option);
         all.addAll(options);
+        if (all.contains(Option.LEASED_READS) && all.contains(Option.MAJORITY_CONFIRMATION)) {
+            throw new IllegalArgumentException("leased reads need each write on all nodes; use either withLeasedReads()"
+                    + " or withMajorityConfirmation()");
+        }
         return new MapSettings<>(keys, values, limitBytes, patience, replication, all);
     }
 
     Usage usage() {
+        if (options.contains(Option.MAJORITY_CONFIRMATION)) {
+            return Usage.MAJORITY_CALLS;
+        }
+
         return options.contains(Option.LEASED_READS) ? Usage.LEASED_READS : Usage.CALLS;
     }
 

@@ -7,6 +7,7 @@ package io.totemic.replicated;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
+import io.totemic.replicated.core.Version;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +29,7 @@ final class Clients<S, R> {
     private static final int STEPS_WITH_STATE = 256;
 
     /** A state or null, and the request of this replica that is answered there, or 0. */
-    private record Step<S, R>(S state, Place place, long request, R result, int bytes) {}
+    private record Step<S, R>(S state, Version version, long request, R result, int bytes) {}
 
     private final ClientLine<S, R> line;
     /** The commands that actors have sent straight to the replica. */
@@ -41,12 +42,12 @@ final class Clients<S, R> {
     private boolean isDurable;
     private boolean hasShown;
     private S state;
-    private Place place;
+    private Version version;
 
-    Clients(final S state, final Place place, final ClientLine<S, R> line) {
+    Clients(final S state, final Version version, final ClientLine<S, R> line) {
         this.line = line;
         this.state = state;
-        this.place = place;
+        this.version = version;
     }
 
     S state() {
@@ -54,7 +55,11 @@ final class Clients<S, R> {
     }
 
     Place place() {
-        return place;
+        return Place.of(version);
+    }
+
+    Version version() {
+        return version;
     }
 
     /** Whether clients see another step than at the last call. */
@@ -76,7 +81,7 @@ final class Clients<S, R> {
     /** Clients see this in place of a state that is not theirs. */
     void hide(final S initial) {
         state = initial;
-        place = Place.NONE;
+        version = Version.UNKNOWN;
     }
 
     /** From now on, steps wait for {@link #confirm}. */
@@ -97,7 +102,7 @@ final class Clients<S, R> {
     }
 
     /** An entry was applied. {@code request} is to be answered with {@code result}, unless it is 0. */
-    void onApplied(final S next, final Place at, final long request, final R result, final int commandBytes) {
+    void onApplied(final S next, final Version at, final long request, final R result, final int commandBytes) {
         final Step<S, R> step = new Step<>(next, at, request, result, STEP_BYTES + commandBytes);
         if (isDurable) {
             thinOut();
@@ -111,10 +116,10 @@ final class Clients<S, R> {
     private void thinOut() {
         final Step<S, R> last = unconfirmed.peekLast();
         if (unconfirmed.size() > STEPS_WITH_STATE
-                && last.place.index() % STEPS_WITH_STATE != 0
+                && last.version.index() % STEPS_WITH_STATE != 0
                 && !reading.containsKey(last.request)) {
             unconfirmed.removeLast();
-            unconfirmed.addLast(new Step<>(null, last.place, last.request, last.result, last.bytes));
+            unconfirmed.addLast(new Step<>(null, last.version, last.request, last.result, last.bytes));
         }
     }
 
@@ -122,9 +127,9 @@ final class Clients<S, R> {
     void onRead(final long request) {
         final Step<S, R> last = unconfirmed.peekLast();
         if (last == null) {
-            reply(reading.remove(request), new Done<>(state, place));
+            reply(reading.remove(request), new Done<>(state, place()));
         } else {
-            onApplied(last.state, last.place, request, null, 0);
+            onApplied(last.state, last.version, request, null, 0);
         }
     }
 
@@ -133,7 +138,7 @@ final class Clients<S, R> {
         int confirmed = 0;
         int shown = 0;
         for (final Step<S, R> step : unconfirmed) {
-            if (step.place.index() > index) {
+            if (step.version.index() > index) {
                 break;
             }
             confirmed++;
@@ -149,7 +154,8 @@ final class Clients<S, R> {
     private void show(final Step<S, R> step) {
         state = step.state;
         hasShown = true;
-        place = step.place;
+        version = step.version;
+        final Place place = place();
         answer(step.request, new Done<>(step.result, place), new Done<>(state, place));
     }
 

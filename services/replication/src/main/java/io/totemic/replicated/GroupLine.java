@@ -5,13 +5,15 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
-import io.totemic.protocol.TokenHint;
+import io.totemic.protocol.Dispatch;
+import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import io.totemic.replicated.ReplicaSignal.Sent;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.core.Confirmation;
 import io.totemic.replicated.core.Entry;
 import io.totemic.replicated.core.ReplicaMessage;
 import java.util.List;
@@ -23,6 +25,8 @@ final class GroupLine<S, C, R> {
 
     /** Each acknowledgement wakes the ring loop. */
     private static final int CONSUMED_AT_ONCE = 16;
+
+    private static final Dispatch REPORT = new Dispatch(Dispatch.Purpose.REPORT, 0);
 
     private final ByteGroup group;
     private final Usage usage;
@@ -48,16 +52,26 @@ final class GroupLine<S, C, R> {
                 sent -> new Sent<>(sent.refusal() == null ? SendResult.Accepted.INSTANCE : sent.refusal()));
     }
 
-    void multicast(final ReplicaMessage message, final boolean isDurable) {
-        final boolean isAnsweredAtDelivery = message instanceof ReplicaMessage.Requests requests
-                && (!isDurable || requests.entries().stream().allMatch(Entry::isRead));
+    void multicast(final ReplicaMessage message, final Confirmation confirmation) {
+        if (!(message instanceof ReplicaMessage.Requests requests)) {
+            send(message, message.guarantee(), message instanceof ReplicaMessage.Stored ? REPORT : Dispatch.ORDINARY);
+            return;
+        }
+        final boolean isByDisks = confirmation.isByDisks();
+        final boolean awaitsDisks = isByDisks && !requests.entries().stream().allMatch(Entry::isRead);
+        // No disk reports a read, so only acknowledgements show that a majority is still on this ring.
+        final boolean isAgreed = isByDisks && requests.entries().stream().noneMatch(Entry::isRead);
+        final boolean isUrgent = awaitsDisks || usage == Usage.GENERAL || usage == Usage.LEASED_READS;
+        final int mayLack = isByDisks || usage == Usage.MAJORITY_CALLS ? confirmation.mayLack() : 0;
+        send(
+                message,
+                isAgreed ? Guarantee.AGREED : message.guarantee(),
+                new Dispatch(isUrgent ? Dispatch.Purpose.URGENT_CALL : Dispatch.Purpose.CALL, mayLack));
+    }
+
+    private void send(final ReplicaMessage message, final Guarantee guarantee, final Dispatch dispatch) {
         // A future would be completed by a third thread.
-        group.port()
-                .multicastInOrder(
-                        List.of(message.encode()),
-                        SendOptions.of(message.guarantee()),
-                        usage == Usage.CALLS && isAnsweredAtDelivery ? TokenHint.SENDER_CONTINUES : TokenHint.NONE,
-                        sendResults);
+        group.port().multicastInOrder(List.of(message.encode()), SendOptions.of(guarantee), dispatch, sendResults);
     }
 
     void onConsumed(final MemberEvent event) {

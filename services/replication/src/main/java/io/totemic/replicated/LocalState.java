@@ -136,7 +136,11 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         state = applied.state();
         store(entry);
         clients.onApplied(
-                state, place, effect.isCertain() ? effect.ownRequest() : 0, applied.result(), entry.command().length);
+                state,
+                entry.version(),
+                effect.isCertain() ? effect.ownRequest() : 0,
+                applied.result(),
+                entry.command().length);
         if (!effect.isCertain()) {
             clients.answer(effect.ownRequest(), new Unknown<>(), new Unknown<>());
         }
@@ -162,7 +166,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         checkpoint = null;
         state = machine.retain(state, entry.stayed(), Place.of(entry.version()));
         store(entry);
-        clients.onApplied(state, Place.of(entry.version()), 0, null, 0);
+        clients.onApplied(state, entry.version(), 0, null, 0);
     }
 
     @Override
@@ -177,7 +181,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void keepCheckpoint(final StateEffect.KeepCheckpoint effect) {
-        checkpoint = state;
+        checkpoint = effect.isOfClients() ? clients.state() : state;
     }
 
     @Override

@@ -169,8 +169,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         daemons = new AwaitedDaemons<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
         report = new ReplicaReport(group.name(), core, reasons, resources, daemons);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
-        clients = new Clients<>(
-                loaded == null ? machine.initialState() : loaded.state(), Place.of(core.version()), client);
+        clients = new Clients<>(loaded == null ? machine.initialState() : loaded.state(), core.version(), client);
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         ticks = new Ticks<>(timers, services, core);
         lives = new LifeNotes<>(self, timers, services.resources().lives(), group.name(), ticks.life);
@@ -403,6 +402,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
         hasChanged |= core.ring() == null;
         capabilities = changed.configuration().capabilities();
+        core.onShown(clients.version());
         core.onConfiguration(needsPrimary || core.followsLeasedReads() ? gate.pass(changed) : changed, effects);
         reportRing();
     }
@@ -490,7 +490,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void multicast(final ReplicaEffect.Multicast effect) {
-        line.multicast(effect.message(), clients.isDurable());
+        line.multicast(effect.message(), core.confirmation());
     }
 
     @Override

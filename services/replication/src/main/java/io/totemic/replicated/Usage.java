@@ -15,6 +15,9 @@ public enum Usage {
     /** Only its caller waits for a command, so the token may stay for that caller's next one. */
     CALLS,
 
+    /** The same, and a call is answered when a majority of the replicas has received it. */
+    MAJORITY_CALLS,
+
     /** Reads are served under the quorum lease. They wait for the commands of other nodes that are under way. */
     LEASED_READS
 }

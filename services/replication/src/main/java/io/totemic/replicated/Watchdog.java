@@ -9,9 +9,9 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
+import io.totemic.protocol.group.GapListener;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
-import io.totemic.protocol.group.MemberListener;
 import io.totemic.replicated.core.Deadlines;
 import io.totemic.replicated.core.ReplicaMessage;
 import io.totemic.replicated.core.Vigil;
@@ -29,7 +29,7 @@ import scala.concurrent.ExecutionContext;
  * <p>It runs on the ring loop, the only thread that application code cannot block. Other threads call only the methods
  * that say so.
  */
-final class Watchdog implements MemberListener {
+final class Watchdog implements GapListener {
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
     /**

@@ -6,6 +6,7 @@ package io.totemic.replicated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.replicated.core.Version;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -14,10 +15,10 @@ final class ClientsTest {
 
     @Test
     void shouldKeepFewStatesWhileTheDisksAreFarBehindAndShowNoneTooEarly() {
-        final Clients<Long, Long> clients = new Clients<>(0L, Place.NONE, new ClientLine<>(news -> {}));
+        final Clients<Long, Long> clients = new Clients<>(0L, Version.UNKNOWN, new ClientLine<>(news -> {}));
         clients.becomeDurable();
         for (long index = 1; index <= 10_000; index++) {
-            clients.onApplied(index, new Place(1, index), 0, null, 0);
+            clients.onApplied(index, new Version(1, 1, index, 0), 0, null, 0);
         }
 
         final Set<Long> shown = new TreeSet<>();

@@ -15,13 +15,16 @@ import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.RegularMessageCodec;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Pulse;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.protocol.message.Reservation;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import java.util.ArrayList;
@@ -62,6 +65,12 @@ final class ExampleFrames {
                 empty,
                 empty.filled(entries),
                 new TokenHoldCancel(THREE, RING),
+                OrfToken.draft(ONE, RING)
+                        .reservation(new Reservation(3, 7, 900))
+                        .vetoHops(2)
+                        .build(),
+                new Forward(ONE, RING, 7, 1, 5, 1, true, data.payload()),
+                new Receipt(ONE, RING, 6, 5),
                 new Pulse(ONE, 5, 6, new Pulse.Question(4, 900, 1000), Pulse.Suspects.NONE, List.of()),
                 new Pulse(
                         THREE,

@@ -7,6 +7,7 @@ package io.totemic.fuzz;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.FrameSanity;
 import io.totemic.protocol.codec.RegularMessageCodec;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TotemMessage;
 import java.util.Arrays;
@@ -49,6 +50,10 @@ final class FrameTarget implements FuzzTarget {
             if (regular.isEncapsulated()) {
                 RegularMessageCodec.unwrap(regular);
             }
+        } else if (message instanceof Forward forward && again instanceof Forward other) {
+            Expect.that(
+                    forward.toString().equals(other.toString()) && Arrays.equals(forward.packet(), other.packet()),
+                    "a forward that is written again is the same");
         } else {
             Expect.that(message.toString().equals(again.toString()), "a frame that is written again is the same");
         }

@@ -4,9 +4,7 @@
  */
 package io.totemic.totem.core;
 
-import io.totemic.protocol.TokenHint;
-
-/** Decides by the {@link TokenHint}s of the last sender whether it keeps a token on which it has nothing to send. */
+/** Decides whether a node whose calls have just become safe keeps the token for its next calls. See decision 0081. */
 final class HintWatch {
 
     /** The token waits for a writer with this score: a prompt message adds one, and a late one takes one off. */
@@ -14,19 +12,16 @@ final class HintWatch {
 
     private static final int SCORE_MAX = 2 * PROMPT_SCORE;
 
-    private TokenHint hint = TokenHint.NONE;
+    private boolean isHinted;
     private boolean isSafe = true;
     private long safeSinceNs;
     private int score;
 
-    /** This node has numbered frames; {@code isAlone} if the frame before them is its own too. */
-    void onSent(final TokenHint sent, final boolean isAlone) {
+    /** This node has numbered frames; {@code areCalls} if only this node waits for them. */
+    void onSent(final boolean areCalls) {
         // Earlier frames that are not safe yet would wait with these.
-        hint = isSafe || hint == sent ? sent : TokenHint.NONE;
+        isHinted = areCalls && (isSafe || isHinted);
         isSafe = false;
-        if (!isAlone) {
-            score = 0;
-        }
     }
 
     /** A message was put into the empty send queue. */
@@ -35,13 +30,13 @@ final class HintWatch {
         score = isPrompt ? Math.min(SCORE_MAX, score + 1) : Math.max(0, score - 1);
     }
 
-    /** The token shows that all members have all frames. Returns whether to keep it. */
+    /** The token shows that all members have the frames of this node. Returns whether to keep it. */
     boolean onAllReceived(final long nowNs) {
         final boolean isNews = !isSafe;
         if (isNews) {
             isSafe = true;
             safeSinceNs = nowNs;
         }
-        return isNews && hint == TokenHint.SENDER_CONTINUES && score >= PROMPT_SCORE;
+        return isNews && isHinted && score >= PROMPT_SCORE;
     }
 }

@@ -17,5 +17,7 @@ public enum HolderDeadline {
     /** Send the token again. */
     TOKEN_RETRANSMIT,
     /** Announce an idle ring. */
-    MERGE_DETECT
+    MERGE_DETECT,
+    /** No forward has told the other members that the last one is confirmed. */
+    CONFIRMATION
 }

@@ -5,9 +5,12 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import java.util.List;
@@ -25,6 +28,16 @@ public sealed interface HolderEffect {
         void sendToken(SendToken effect);
 
         void originated(Originated effect);
+
+        void sendForward(SendForward effect);
+
+        void sendConfirmation(SendConfirmation effect);
+
+        void startSequencer(StartSequencer effect);
+
+        void recallToken(RecallToken effect);
+
+        void passOpenForwards(PassOpenForwards effect);
 
         void passSeal(PassSeal effect);
 
@@ -148,6 +161,46 @@ public sealed interface HolderEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.logRetransmitList(this);
+        }
+    }
+
+    /** To the sequencer, which may be that of this node. */
+    record SendForward(NodeId target, Forward forward) implements HolderEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendForward(this);
+        }
+    }
+
+    /** Send the receipt to each of these members. */
+    record SendConfirmation(NodeSet targets, Receipt receipt) implements HolderEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendConfirmation(this);
+        }
+    }
+
+    /** To the sequencer of this node, after {@link Originated}. */
+    record StartSequencer(Sequencer.Grant grant) implements HolderEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.startSequencer(this);
+        }
+    }
+
+    /** To the sequencer of this node: a member needs the token. */
+    record RecallToken() implements HolderEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.recallToken(this);
+        }
+    }
+
+    /** To the tracker, before the seal: forwards that are not known to be numbered. */
+    record PassOpenForwards(List<Forward> forwards) implements HolderEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.passOpenForwards(this);
         }
     }
 }

@@ -15,13 +15,24 @@ public final class MessageCount {
 
     /** How many messages end in this frame. Reads only the header, which may be wrong in a frame of another node. */
     public static int endingIn(final RegularMessage frame) {
-        final byte[] packet = frame.payload();
-        if (packet.length < PacketLayout.LENGTHS_OFFSET) {
+        final Bundle bundle = Bundle.of(frame);
+        if (bundle == null) {
+            return endingIn(frame.payload(), 0, frame.payload().length);
+        }
+        int count = 0;
+        for (final Bundle.Part part : bundle.parts()) {
+            count += endingIn(frame.payload(), part.offset(), part.length());
+        }
+        return count;
+    }
+
+    private static int endingIn(final byte[] packet, final int offset, final int length) {
+        if (length < PacketLayout.LENGTHS_OFFSET) {
             return 0;
         }
-        final int begun = (packet[PacketLayout.COUNT_OFFSET] & BYTE_MASK)
-                | (packet[PacketLayout.COUNT_OFFSET + 1] & BYTE_MASK) << Byte.SIZE;
-        final boolean isLastContinued = packet[PacketLayout.FRAGMENTED_OFFSET] != 0;
+        final int begun = (packet[offset + PacketLayout.COUNT_OFFSET] & BYTE_MASK)
+                | (packet[offset + PacketLayout.COUNT_OFFSET + 1] & BYTE_MASK) << Byte.SIZE;
+        final boolean isLastContinued = packet[offset + PacketLayout.FRAGMENTED_OFFSET] != 0;
         return isLastContinued ? Math.max(0, begun - 1) : begun;
     }
 }

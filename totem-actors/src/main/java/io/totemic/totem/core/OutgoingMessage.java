@@ -4,8 +4,9 @@
  */
 package io.totemic.totem.core;
 
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Guarantee;
-import io.totemic.protocol.TokenHint;
+import io.totemic.protocol.message.Forward;
 
 /**
  * A message to be sent in the total order.
@@ -14,9 +15,9 @@ import io.totemic.protocol.TokenHint;
  * @param guarantee what its delivery says about the other members
  * @param header delivered before the body; must not change afterwards, and may be shared by several messages
  * @param body must not change afterwards
- * @param hint what follows it
+ * @param dispatch which ways it may take
  */
-public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] header, byte[] body, TokenHint hint) {
+public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] header, byte[] body, Dispatch dispatch) {
 
     /** Maximum length of header and body together, in bytes: a payload of 1 MiB and the header of its service. */
     public static final int BODY_MAX_BYTES = 1024 * 1024 + 64;
@@ -32,7 +33,7 @@ public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] hea
 
     /** A message without a header of its own. */
     public OutgoingMessage(final ServiceId service, final Guarantee guarantee, final byte[] body) {
-        this(service, guarantee, NO_HEADER, body, TokenHint.NONE);
+        this(service, guarantee, NO_HEADER, body, Dispatch.ORDINARY);
     }
 
     /** An agreed message without a header of its own. */
@@ -43,6 +44,11 @@ public record OutgoingMessage(ServiceId service, Guarantee guarantee, byte[] hea
     /** Length of what is delivered, header and body, in bytes. */
     public int lengthBytes() {
         return header.length + body.length;
+    }
+
+    /** See {@link Forward#mayLack}. */
+    int mayLack() {
+        return isSafe() ? dispatch.mayLack() : Forward.ANY;
     }
 
     boolean isSafe() {

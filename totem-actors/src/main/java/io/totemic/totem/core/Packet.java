@@ -4,10 +4,20 @@
  */
 package io.totemic.totem.core;
 
+import io.totemic.protocol.message.Forward;
+
 /**
  * The payload of a frame to be sent; see {@link PacketLayout}.
  *
  * @param payload not copied
- * @param isSafe whether it contains a safe message or a part of one
+ * @param mayLack how many members may still lack it when it is delivered; {@link Forward#ANY} if all its messages are
+ *     agreed
+ * @param isUrgent whether it contains an urgent call
  */
-record Packet(byte[] payload, boolean isSafe) {}
+record Packet(byte[] payload, int mayLack, boolean isUrgent) {
+
+    /** Whether it contains a safe message or a part of one. */
+    boolean isSafe() {
+        return mayLack < Forward.ANY;
+    }
+}

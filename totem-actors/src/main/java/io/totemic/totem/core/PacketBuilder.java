@@ -20,22 +20,19 @@ final class PacketBuilder {
     /** Smallest fragment that is put into a packet, unless it is the last of its message. */
     static final int SMALLEST_FRAGMENT_BYTES = 64;
 
-    private final int maxBytes;
     private final List<OutgoingMessage> messages = new ArrayList<>();
+    private int maxBytes;
     private int firstOffset;
     private int lastLength;
     private int continuation;
     private int bodyBytes;
 
-    PacketBuilder(final int maxBytes) {
-        this.maxBytes = maxBytes;
-    }
-
     /**
      * Starts a packet. {@code newContinuation} is the fragment id of the previous packet if its last message continues
      * here, else 0.
      */
-    void begin(final int newContinuation) {
+    void begin(final int newContinuation, final int newMaxBytes) {
+        maxBytes = newMaxBytes;
         continuation = newContinuation;
         messages.clear();
         bodyBytes = 0;

@@ -30,6 +30,10 @@ final class PacketReader {
     private long droppedPackets;
     private long brokenChains;
 
+    // Of the packet that is being read: its writer, and how many messages precede it in its frame.
+    private NodeId sender;
+    private int firstIndex;
+
     private static final class Assembly {
         private MessagePieces pieces = new MessagePieces();
         private int expectedContinuation;
@@ -39,22 +43,40 @@ final class PacketReader {
      * Appends the messages that this frame completes to {@code delivered}. Never throws, whatever the frame contains.
      */
     void read(final RegularMessage frame, final List<DeliveredMessage> delivered) {
-        packet.wrap(frame.payload());
-        if (!members.contains(frame.sender()) || !isSane(packet)) {
+        final Bundle bundle = Bundle.of(frame);
+        firstIndex = 0;
+        if (bundle == null) {
+            read(frame, frame.sender(), 0, frame.payload().length, delivered);
+        } else {
+            for (final Bundle.Part part : bundle.parts()) {
+                read(frame, part.writer(), part.offset(), part.length(), delivered);
+            }
+        }
+    }
+
+    private void read(
+            final RegularMessage frame,
+            final NodeId writer,
+            final int offset,
+            final int packetBytes,
+            final List<DeliveredMessage> delivered) {
+        sender = writer;
+        packet.wrap(frame.payload(), offset, packetBytes);
+        if (!members.contains(sender) || !isSane(packet)) {
             droppedPackets++;
             return;
         }
         final int count = packet.getShort(COUNT_OFFSET, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
         final int fragmented = packet.getByte(FRAGMENTED_OFFSET) & 0xFF;
         final int continuation = packet.getByte(CONTINUATION_OFFSET) & 0xFF;
-        final Assembly assembly = assemblies.get(frame.sender());
+        final Assembly assembly = assemblies.get(sender);
         final boolean isContinued =
                 assembly != null && continuation != 0 && assembly.expectedContinuation == continuation;
         if (assembly != null && !isContinued) {
             brokenChains++;
-            assemblies.remove(frame.sender());
+            assemblies.remove(sender);
         }
-        int at = LENGTHS_OFFSET + LENGTH_BYTES * count;
+        int at = offset + LENGTHS_OFFSET + LENGTH_BYTES * count;
         for (int i = 0; i < count; i++) {
             final int length = packet.getShort(LENGTHS_OFFSET + LENGTH_BYTES * i, ByteOrder.LITTLE_ENDIAN) & 0xFFFF;
             final boolean isEnd = i < count - 1 || fragmented == 0;
@@ -62,17 +84,18 @@ final class PacketReader {
                 if (isEnd) {
                     deliver(frame, i, frame.payload(), at, length, null, delivered);
                 } else {
-                    begin(frame.sender(), frame.payload(), at, length, fragmented);
+                    begin(frame.payload(), at, length, fragmented);
                 }
             } else if (isContinued) {
                 append(assembly, frame.payload(), at, length, fragmented);
                 if (isEnd) {
-                    assemblies.remove(frame.sender());
+                    assemblies.remove(sender);
                     deliver(frame, i, assembly.pieces, delivered);
                 }
             }
             at += length;
         }
+        firstIndex += count;
     }
 
     /**
@@ -98,7 +121,7 @@ final class PacketReader {
         return assemblies.size();
     }
 
-    private void begin(final NodeId sender, final byte[] bytes, final int at, final int length, final int fragmented) {
+    private void begin(final byte[] bytes, final int at, final int length, final int fragmented) {
         final Assembly assembly = new Assembly();
         append(assembly, bytes, at, length, fragmented);
         assemblies.put(sender, assembly);
@@ -143,10 +166,10 @@ final class PacketReader {
         }
         delivered.add(new DeliveredMessage(
                 service,
-                frame.sender(),
+                sender,
                 frame.ringId(),
                 frame.seq(),
-                index,
+                firstIndex + index,
                 bytes,
                 at + SERVICE_BYTES,
                 length - SERVICE_BYTES,

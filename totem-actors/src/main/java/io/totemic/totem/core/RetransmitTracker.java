@@ -14,11 +14,15 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.TransitionalConfiguration;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.agrona.collections.MutableLong;
 
 /**
@@ -48,11 +52,14 @@ public final class RetransmitTracker {
     private TotemSettings settings;
     private final SlowReceiverWatch slowReceivers;
     private final TokenDelayWatch tokenDelays;
+    private final List<Forward> openForwards = new ArrayList<>();
     private Mode mode = Mode.SUSPENDED;
     private RingFrames installed;
     private RingFrames recovering;
+    private Receipts receipts;
     private NodeSet transitional = NodeSet.EMPTY;
     private boolean isSealed;
+    private boolean wasReserved;
 
     private NodeId lastForeignSender;
     private RingId lastForeignRing;
@@ -120,6 +127,10 @@ public final class RetransmitTracker {
             return;
         }
         slowReceivers.onToken(token, nowNs, out);
+        if (token.isReserved() || wasReserved) {
+            tokenDelays.onRest();
+        }
+        wasReserved = token.isReserved();
         tokenDelays.onToken(token.ringId(), nowNs, out);
         if (!outcome.retransmissions().isEmpty()) {
             retransmittedFrames += outcome.retransmissions().size();
@@ -132,7 +143,42 @@ public final class RetransmitTracker {
                         + arrival.retransmitted()
                         - arrival.requestsOnArrival().length);
         out.add(new TrackerEffect.PassToken(arrival));
+        if (mode == Mode.OPERATING) {
+            receipts.onToken();
+            deliver(receipts.takeDeliverable(token.isReserved(), out), out);
+        }
+    }
+
+    /** A member has acknowledged frames directly. */
+    public void onReceipt(final Receipt receipt, final Effects<TrackerEffect> out) {
+        if (receipt.ringId().equals(operatingRing())) {
+            receipts.onReceipt(receipt);
+            deliverInOrder(out);
+        }
+    }
+
+    /**
+     * Frames that the sequencer of this node has numbered. They are sent from here, and only while their ring is
+     * operational, because the other members take each as a receipt of this node.
+     */
+    public void onNumbered(final List<RegularMessage> numbered, final Effects<TrackerEffect> out) {
+        if (!numbered.get(0).ringId().equals(operatingRing())) {
+            droppedFrames += numbered.size();
+            return;
+        }
+        numbered.forEach(frame -> storeOwn(installed, frame, out));
+        out.add(new TrackerEffect.SendNumbered(numbered));
         deliverInOrder(out);
+    }
+
+    /** The sequencer has dropped a forward. */
+    public void onForwardDropped() {
+        droppedFrames++;
+    }
+
+    /** The ring has ended before the holder has seen these forwards numbered. */
+    public void onOpenForwards(final List<Forward> forwards) {
+        openForwards.addAll(forwards);
     }
 
     /** Frames that the holder of this node has numbered and sent: stored for retransmission and delivered here too. */
@@ -148,17 +194,24 @@ public final class RetransmitTracker {
         }
         Invariants.check(frames != installed || !isSealed, "frames were originated on sealed ring %s", ringId);
         for (final RegularMessage frame : originated) {
-            if (!frames.makeSpaceForOwn(frame.seq())) {
-                continue;
+            if (storeOwn(frames, frame, out)) {
+                frames.noteOwn(frame.seq());
             }
-            Invariants.check(frames.queue.put(frame), "own frame %s was there already", frame);
-            frames.noteOwn(frame.seq());
-            noteStored(frame, out);
         }
         if (frames == installed) {
             tokenDelays.onOriginated();
             deliverInOrder(out);
         }
+    }
+
+    private static boolean storeOwn(
+            final RingFrames frames, final RegularMessage frame, final Effects<TrackerEffect> out) {
+        final boolean hasSpace = frames.makeSpaceForOwn(frame.seq());
+        if (hasSpace) {
+            Invariants.check(frames.queue.put(frame), "own frame %s was there already", frame);
+            noteStored(frame, out);
+        }
+        return hasSpace;
     }
 
     /** The node has entered GATHER. Frames of the old ring that an attempt has brought are kept. */
@@ -222,19 +275,41 @@ public final class RetransmitTracker {
                 plan.ringId());
         out.add(new TrackerEffect.PassInstall(plan));
         if (installed != null) {
-            deliver(installed.takeConfirmed(plan.highestDelivered()), out);
-            out.add(new TrackerEffect.DeliverConfiguration(
-                    new TransitionalConfiguration(plan.ringId(), installed.ringId, plan.transitional(), plan.left())));
-            deliver(installed.takeTail(plan.transitional()), out);
+            deliverRest(plan, out);
         }
         out.add(new TrackerEffect.DeliverConfiguration(
                 new RegularConfiguration(plan.ringId(), plan.members(), plan.joined(), plan.capabilities())));
         installed = recovering;
+        receipts = new Receipts(settings.self(), plan.members(), installed);
         recovering = null;
         isSealed = false;
         mode = Mode.OPERATING;
         tokenDelays.onRing(plan.ringId(), plan.members());
         deliverInOrder(out);
+    }
+
+    private void deliverRest(final RecoveryPlan plan, final Effects<TrackerEffect> out) {
+        final List<RegularMessage> confirmed = installed.takeConfirmed(plan.highestDelivered());
+        deliver(confirmed, out);
+        out.add(new TrackerEffect.DeliverConfiguration(
+                new TransitionalConfiguration(plan.ringId(), installed.ringId, plan.transitional(), plan.left())));
+        final List<RegularMessage> tail = installed.takeTail(plan.transitional());
+        final List<RegularMessage> unnumbered = receipts.undelivered(
+                openForwards, Stream.concat(confirmed.stream(), tail.stream()).toList());
+        openForwards.clear();
+
+        final int gapSeq = installed.queue.aru() + 1;
+        final int beforeGap = (int) tail.stream()
+                .filter(frame -> SequenceNumbers.isBefore(frame.seq(), gapSeq))
+                .count();
+        deliver(tail.subList(0, beforeGap), out);
+        if (beforeGap < tail.size() || !unnumbered.isEmpty()) {
+            out.add(new TrackerEffect.DeliverGap(installed.ringId, gapSeq));
+        }
+        deliver(tail.subList(beforeGap, tail.size()), out);
+        if (!unnumbered.isEmpty()) {
+            out.add(new TrackerEffect.DeliverUnnumbered(unnumbered));
+        }
     }
 
     /** The ring whose frames are delivered; null while a ring forms. */
@@ -257,7 +332,7 @@ public final class RetransmitTracker {
         return duplicateFrames;
     }
 
-    /** Dropped frames of a ring that was sealed or given up. */
+    /** Dropped frames of a ring that was sealed or given up, and dropped forwards. */
     public long droppedFrames() {
         return droppedFrames;
     }
@@ -326,7 +401,7 @@ public final class RetransmitTracker {
 
     private void deliverInOrder(final Effects<TrackerEffect> out) {
         if (mode == Mode.OPERATING) {
-            deliver(installed.takeDeliverable(), out);
+            deliver(receipts.takeDeliverable(false, out), out);
         }
     }
 

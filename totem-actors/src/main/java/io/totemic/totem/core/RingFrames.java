@@ -9,12 +9,14 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.codec.RegularMessageCodec;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.agrona.collections.MutableLong;
 
 /**
@@ -115,7 +117,17 @@ final class RingFrames {
         deliverableUpTo = SequenceNumbers.later(deliverableUpTo, safeUpTo);
         deliverableUpTo = SequenceNumbers.later(deliverableUpTo, SequenceNumbers.earlier(passedAru, own));
         isAruOwn = AruWatch.mayRaise(token, self.value());
-        passedAru = isAruOwn ? queue.aru() : own;
+        passedAru = isAruOwn ? aruFor(token) : own;
+    }
+
+    /** The aru of this node as far as this token can carry it: a sequencer may have numbered further frames. */
+    int aruFor(final OrfToken token) {
+        return SequenceNumbers.earlier(queue.aru(), token.seq());
+    }
+
+    /** Another member has delivered all frames up to this seq. */
+    void confirmUpTo(final int seq) {
+        deliverableUpTo = SequenceNumbers.later(deliverableUpTo, SequenceNumbers.earlier(seq, queue.aru()));
     }
 
     /** This node has numbered a frame. It counts only if that was on the last token, and not on one before. */
@@ -134,11 +146,11 @@ final class RingFrames {
     }
 
     /**
-     * Takes the frames to deliver: those that are complete, not yet delivered, and either agreed or received by all
-     * members. Skips frames of RECOVERY, which are not messages of this ring.
+     * Takes the frames to deliver: those that are complete, not yet delivered, and either agreed or received by
+     * enough members. Skips frames of RECOVERY, which are not messages of this ring.
      */
-    List<RegularMessage> takeDeliverable() {
-        return takeUpTo(deliverableUpTo);
+    List<RegularMessage> takeDeliverable(final MemberArus receipts) {
+        return takeUpTo(deliverableUpTo, receipts::lacking);
     }
 
     /**
@@ -148,7 +160,7 @@ final class RingFrames {
      * @param highestDelivered highest seq that any member of the transitional configuration has delivered
      */
     List<RegularMessage> takeConfirmed(final int highestDelivered) {
-        return takeUpTo(SequenceNumbers.later(safeUpTo, highestDelivered));
+        return takeUpTo(SequenceNumbers.later(safeUpTo, highestDelivered), seq -> Integer.MAX_VALUE);
     }
 
     /**
@@ -249,7 +261,7 @@ final class RingFrames {
         return frames;
     }
 
-    private List<RegularMessage> takeUpTo(final int confirmed) {
+    private List<RegularMessage> takeUpTo(final int confirmed, final IntUnaryOperator lacking) {
         if (delivered == queue.aru()) {
             return List.of();
         }
@@ -257,7 +269,10 @@ final class RingFrames {
         while (delivered != queue.aru()) {
             final RegularMessage frame = queue.get(delivered + 1);
             if (!frame.isEncapsulated()) {
-                if (frame.isSafe() && SequenceNumbers.isAfter(delivered + 1, confirmed)) {
+                final int mayLack = Bundle.mayLack(frame);
+                if (mayLack < Forward.ANY
+                        && SequenceNumbers.isAfter(delivered + 1, confirmed)
+                        && lacking.applyAsInt(delivered + 1) > mayLack) {
                     break;
                 }
                 deliverable.add(frame);

@@ -4,7 +4,8 @@
  */
 package io.totemic.totem.core;
 
-import io.totemic.protocol.TokenHint;
+import io.totemic.protocol.Dispatch;
+import io.totemic.protocol.message.Forward;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -21,9 +22,10 @@ final class SendQueue {
     private final Deque<OutgoingMessage> sync = new ArrayDeque<>();
     private final Deque<OutgoingMessage> application = new ArrayDeque<>();
     private final int maxPayloadBytes;
-    private final PacketBuilder packet;
+    private final PacketBuilder packet = new PacketBuilder();
     private boolean isApplicationBlocked = true;
     private long waitingBytes;
+    private int ordinaryMessages;
 
     // The queue whose first message is partly sent, and how many bytes of it were sent, including the service byte.
     private Deque<OutgoingMessage> partial;
@@ -32,17 +34,17 @@ final class SendQueue {
 
     private long returnableBytes;
 
-    /** Of the messages that were packed since {@link #takeHint}; null if there were none. */
-    private TokenHint packedHint;
+    /** Whether all messages that were packed since {@link #takeHint} are safe calls for which only this node waits. */
+    private boolean hasPackedOnlyCalls = true;
 
     SendQueue(final int maxPayloadBytes) {
         this.maxPayloadBytes = maxPayloadBytes;
-        packet = new PacketBuilder(maxPayloadBytes);
     }
 
     void add(final OutgoingMessage message) {
         (message.service() == ServiceId.SYNC ? sync : application).addLast(message);
         waitingBytes += queuedBytes(message);
+        ordinaryMessages += message.dispatch().isOrdinary() ? 1 : 0;
     }
 
     /** A ring was installed: drops the barrier's messages for the previous one, and restarts a partly sent message. */
@@ -50,6 +52,7 @@ final class SendQueue {
         isApplicationBlocked = true;
         for (OutgoingMessage stale = sync.pollFirst(); stale != null; stale = sync.pollFirst()) {
             waitingBytes -= queuedBytes(stale);
+            ordinaryMessages--;
         }
         partial = null;
         partialOffset = 0;
@@ -64,6 +67,15 @@ final class SendQueue {
     /** Whether there is nothing that may be sent. */
     boolean isEmpty() {
         return sync.isEmpty() && (isApplicationBlocked || application.isEmpty());
+    }
+
+    /** Whether a message waits that no sequencer may number. */
+    boolean hasOrdinary() {
+        return ordinaryMessages > 0;
+    }
+
+    long waitingBytes() {
+        return waitingBytes;
     }
 
     /** Frames needed for everything that waits; an estimate for flow control. */
@@ -86,15 +98,25 @@ final class SendQueue {
      * is.
      */
     Packet nextPacket() {
-        if (isEmpty()) {
+        return pack(maxPayloadBytes, false);
+    }
+
+    /** The next packet for a sequencer, which ends before the first ordinary message; null if there is none. */
+    Packet nextForward(final int maxBytes) {
+        return pack(Math.min(maxBytes, maxPayloadBytes), true);
+    }
+
+    private Packet pack(final int maxBytes, final boolean isForward) {
+        if (!canPack(nextLine(), isForward)) {
             return null;
         }
-        boolean isSafe = false;
-        packet.begin(partial == null ? 0 : fragmentId);
+        int mayLack = Forward.ANY;
+        boolean isUrgent = false;
+        packet.begin(partial == null ? 0 : fragmentId, maxBytes);
         boolean isFragmented = false;
         while (!isFragmented) {
             final Deque<OutgoingMessage> line = nextLine();
-            if (line == null) {
+            if (!canPack(line, isForward)) {
                 break;
             }
             final OutgoingMessage message = line.peekFirst();
@@ -105,8 +127,9 @@ final class SendQueue {
             }
             final int taken = Math.min(remaining, capacityBytes);
             packet.append(message, partialOffset, taken);
-            isSafe |= message.isSafe();
-            packedHint = packedHint == null || packedHint == message.hint() ? message.hint() : TokenHint.NONE;
+            mayLack = Math.min(mayLack, message.mayLack());
+            isUrgent |= message.dispatch().purpose() == Dispatch.Purpose.URGENT_CALL;
+            hasPackedOnlyCalls &= message.isSafe() && message.dispatch().purpose() == Dispatch.Purpose.CALL;
             isFragmented = taken < remaining;
             if (isFragmented) {
                 partial = line;
@@ -116,13 +139,17 @@ final class SendQueue {
                 complete(line);
             }
         }
-        return new Packet(packet.build(isFragmented ? fragmentId : 0), isSafe);
+        return new Packet(packet.build(isFragmented ? fragmentId : 0), mayLack, isUrgent);
     }
 
-    /** The hint that all messages share that were packed since the last call. */
-    TokenHint takeHint() {
-        final TokenHint hint = packedHint == null ? TokenHint.NONE : packedHint;
-        packedHint = null;
+    private static boolean canPack(final Deque<OutgoingMessage> line, final boolean isForward) {
+        return line != null && !(isForward && line.getFirst().dispatch().isOrdinary());
+    }
+
+    /** Whether the delivery of what was packed since the last call is likely to cause this node's next message. */
+    boolean takeHint() {
+        final boolean hint = hasPackedOnlyCalls;
+        hasPackedOnlyCalls = true;
         return hint;
     }
 
@@ -139,6 +166,7 @@ final class SendQueue {
     private void complete(final Deque<OutgoingMessage> line) {
         final OutgoingMessage message = line.removeFirst();
         waitingBytes -= queuedBytes(message);
+        ordinaryMessages -= message.dispatch().isOrdinary() ? 1 : 0;
         if (message.service() == ServiceId.CPG) {
             returnableBytes += message.lengthBytes();
         }

@@ -10,6 +10,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
+import io.totemic.protocol.RingId;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -42,6 +43,9 @@ public sealed interface ServiceEvent extends ProtocolMessage {
 
     /** Messages of this service, in order. */
     record MessagesDelivered(List<DeliveredMessage> messages) implements ServiceEvent {}
+
+    /** The frame with this seq is missing. Nodes that did not come along may have delivered it. Sent only to groups. */
+    record GapReached(RingId ringId, int seq) implements ServiceEvent {}
 
     /** {@code bytes} of this service's messages have left the send queue. */
     record CreditReturned(long bytes) implements ServiceEvent {}

@@ -52,7 +52,7 @@ public final class SyncBarrier {
     private QuorumVerdict verdict;
     private NodeSet transitionalSet = NodeSet.EMPTY;
 
-    // While votequorum decides: everything that came later, as Frames, Messages, Configurations and Suspensions.
+    // While votequorum decides: everything that came later, as Frames, Messages, Configurations, gaps and Suspensions.
     private boolean isAwaitingVerdict;
     private final Deque<Object> waiting = new ArrayDeque<>();
 
@@ -119,6 +119,15 @@ public final class SyncBarrier {
             packets.read(frame, messages);
         }
         onMessages(messages, out);
+    }
+
+    /** A gap, at its place between the frames. */
+    public void onGap(final ServiceEvent.GapReached gap, final Effects<BarrierEffect> out) {
+        if (isAwaitingVerdict) {
+            waiting.addLast(gap);
+        } else if (services.contains(ServiceId.CPG)) {
+            out.add(new BarrierEffect.Notify(ServiceId.CPG, gap));
+        }
     }
 
     /** What a service of this node contributes to the synchronisation of {@code ringId}. */
@@ -230,6 +239,8 @@ public final class SyncBarrier {
                 onConfiguration(changed, out);
             } else if (next instanceof Frames frames) {
                 onFrames(frames.list(), out);
+            } else if (next instanceof ServiceEvent.GapReached gap) {
+                onGap(gap, out);
             } else if (next instanceof Messages messages) {
                 onMessages(messages.list(), out);
             } else {

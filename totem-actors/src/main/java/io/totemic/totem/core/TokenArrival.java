@@ -63,7 +63,7 @@ public record TokenArrival(OrfToken token, int[] requestsOnArrival, int retransm
         if (!token.ringId().equals(frames.ringId)
                 || !SequenceNumbers.isAfter(token.tokenSeq(), frames.lastTokenSeq)
                 || token.seq() - queue.released() > SortQueue.CAPACITY
-                || SequenceNumbers.isBefore(token.seq(), queue.aru())) {
+                || (!token.isReserved() && SequenceNumbers.isBefore(token.seq(), queue.aru()))) {
             return null;
         }
         frames.noteToken(token, isOperational);
@@ -85,7 +85,7 @@ public record TokenArrival(OrfToken token, int[] requestsOnArrival, int retransm
                                 : token.edit().retransmitRequests(requests).build(),
                         onArrival,
                         served.size(),
-                        queue.aru(),
+                        frames.aruFor(token),
                         queue.released()),
                 served);
     }

@@ -66,6 +66,11 @@ final class TokenDelayWatch {
         }
     }
 
+    /** The token may have rested at a sequencer, so this rotation says nothing about any member. */
+    void onRest() {
+        hasFrame = false;
+    }
+
     /** A token was accepted. */
     void onToken(final RingId tokenRing, final long nowNs, final Effects<TrackerEffect> out) {
         if (!tokenRing.equals(ringId) || watched.equals(self)) {

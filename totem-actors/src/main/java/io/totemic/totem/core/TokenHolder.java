@@ -11,6 +11,7 @@ import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.TokenHoldCancel;
@@ -37,6 +38,7 @@ public final class TokenHolder {
         final LoneSenderWatch loneSenderWatch = new LoneSenderWatch();
         final HintWatch hintWatch = new HintWatch();
         final TokenRetransmission retransmission;
+        final Sequencing sequencing;
 
         /** Encapsulated old frames that wait to be sent; null once the ring is installed. */
         Deque<OldFrame> recoveryFrames;
@@ -53,8 +55,8 @@ public final class TokenHolder {
         /** The last frame of the ring is ours: if the ring becomes idle, its token is held here. */
         boolean isLastSender;
 
-        /** Highest seq that this node has numbered; valid only if {@link #isLastSender}. */
-        private int lastOriginatedSeq;
+        /** Highest seq that this node has numbered. */
+        int lastOriginatedSeq;
 
         /** This node has asked for the held token, which has not arrived yet. */
         boolean isTokenAskedFor;
@@ -66,7 +68,9 @@ public final class TokenHolder {
                 final RecoveryPlan plan,
                 final List<OldFrame> encapsulated,
                 final TotemSettings settings,
+                final Sequencing sequencing,
                 final long nowNs) {
+            this.sequencing = sequencing;
             ringId = plan.ringId();
             size = plan.members().size();
             successor = plan.members().successorOf(settings.self());
@@ -114,6 +118,7 @@ public final class TokenHolder {
 
     TotemSettings settings;
     final SendQueue sendQueue;
+    final Forwarder forwarder;
     final Deadlines<HolderDeadline> deadlines = new Deadlines<>(HolderDeadline.class);
     private final StallWatch stalls = new StallWatch();
     Ring ring;
@@ -132,6 +137,7 @@ public final class TokenHolder {
     public TokenHolder(final TotemSettings settings) {
         this.settings = settings;
         sendQueue = new SendQueue(settings.flow().maxPayloadBytes());
+        forwarder = new Forwarder(settings.self());
     }
 
     /**
@@ -156,8 +162,18 @@ public final class TokenHolder {
         leaseSinceNs = ring.tokenCameNs;
         ring.tokenCameNs = nowNs;
         lastTokenNs = nowNs;
+        ring.sequencing.onToken(arrival, nowNs);
         new TokenVisit(this, arrival, nowNs, out).run();
-        stalls.onToken(arrival, ring.isIdle(nowNs) ? nowNs + settings.timers().holdNs() : nowNs, nowNs);
+        final long restNs = arrival.token().isReserved() ? ring.sequencing.restNs() : 0;
+        stalls.onToken(arrival, nowNs + (ring.isIdle(nowNs) ? settings.timers().holdNs() : restNs), nowNs);
+    }
+
+    /** The tracker has seen forwards of this node numbered or confirmed. */
+    public void onProgress(final ForwardProgress progress, final long nowNs, final Effects<HolderEffect> out) {
+        if (ring != null) {
+            ring.sequencing.onProgress(progress, nowNs);
+            ring.sequencing.forward(out);
+        }
     }
 
     /** The node has entered GATHER. */
@@ -168,13 +184,17 @@ public final class TokenHolder {
     /** The node has entered COMMIT: from here on nothing is numbered on the old ring. */
     public void onSeal(final RingId attempt, final Effects<HolderEffect> out) {
         stop();
+        final List<Forward> open = forwarder.onSeal();
+        if (!open.isEmpty()) {
+            out.add(new HolderEffect.PassOpenForwards(open));
+        }
         out.add(new HolderEffect.PassSeal(attempt));
     }
 
     /** The node has entered RECOVERY. */
     public void onRecover(final RecoveryPlan plan, final List<OldFrame> encapsulated, final long nowNs) {
         stop();
-        ring = new Ring(plan, encapsulated, settings, nowNs);
+        ring = new Ring(plan, encapsulated, settings, new Sequencing(this, plan), nowNs);
         stalls.onRing(plan.ringId(), nowNs);
         awaitToken(nowNs);
     }
@@ -230,6 +250,7 @@ public final class TokenHolder {
     public void onSubmit(final List<OutgoingMessage> messages, final long nowNs, final Effects<HolderEffect> out) {
         if (ring != null) {
             ring.loneSenderWatch.onSubmit(messages.size(), nowNs);
+            ring.sequencing.onSubmit(messages.get(0), nowNs);
             if (sendQueue.isEmpty()) {
                 ring.hintWatch.onSubmit(nowNs);
             }
@@ -244,7 +265,9 @@ public final class TokenHolder {
      */
     public void onThrottle(final boolean newIsThrottling, final long nowNs, final Effects<HolderEffect> out) {
         isThrottling = newIsThrottling;
-        if (!isThrottling && ring != null && ring.isInstalled()) {
+        if (ring != null && ring.sequencing.isForwarding()) {
+            forward(nowNs, out);
+        } else if (!isThrottling && ring != null && ring.isInstalled()) {
             // The ring may have become idle while it was throttled, whatever waits at its members.
             fetchToken(nowNs, out);
         }
@@ -255,6 +278,9 @@ public final class TokenHolder {
         if (ring != null && message.ringId().equals(ring.ringId)) {
             ring.idleWatch.reset(nowNs);
             wake(nowNs, out);
+            if (forwarder.isSequencer()) {
+                out.add(new HolderEffect.RecallToken());
+            }
         }
     }
 
@@ -276,6 +302,7 @@ public final class TokenHolder {
                             nowNs + settings.timers().warningNs());
                 }
                 case TOKEN_HOLD -> releaseToken(nowNs, out);
+                case CONFIRMATION -> ring.sequencing.onConfirmationDue(out);
                 case TOKEN_RETRANSMIT -> {
                     if (savedToken != null) {
                         sendToken(savedToken, nowNs, out);
@@ -296,6 +323,11 @@ public final class TokenHolder {
     /** When to call {@link #onTime} next, in ns; {@code Deadlines.NONE} for never. */
     public long nextDeadlineNs() {
         return deadlines.nextNs();
+    }
+
+    /** Whether the token is kept here, so that the other members wait for the next deadline. */
+    public boolean isKeepingToken() {
+        return parkedVisit != null;
     }
 
     /**
@@ -356,7 +388,13 @@ public final class TokenHolder {
         savedToken = token;
         deadlines.cancel(HolderDeadline.TOKEN_HOLD);
         final boolean mayBeHeld = !ring.isLastSender && ring.isIdle(nowNs);
-        deadlines.set(HolderDeadline.TOKEN_RETRANSMIT, nowNs + ring.retransmission.onSent(nowNs, mayBeHeld));
+        long waitNs = ring.retransmission.onSent(nowNs, mayBeHeld);
+        if (token.isReserved()) {
+            ring.retransmission.onReserved();
+            waitNs = Math.min(
+                    waitNs + ring.sequencing.restNs(), settings.timers().retransmitNs());
+        }
+        deadlines.set(HolderDeadline.TOKEN_RETRANSMIT, nowNs + waitNs);
         out.add(new HolderEffect.SendToken(ring.successor, token));
     }
 
@@ -389,12 +427,36 @@ public final class TokenHolder {
         if (ring == null || !ring.isInstalled() || sendQueue.isEmpty()) {
             return;
         }
-        if (parkedVisit != null) {
+        if (ring.sequencing.isForwarding()) {
+            forward(nowNs, out);
+        } else if (parkedVisit != null) {
             ring.idleWatch.reset(nowNs);
             stalls.onTokenWanted(nowNs);
             new TokenVisit(this, parkedVisit, nowNs, out).resume();
         } else {
             fetchToken(nowNs, out);
+        }
+    }
+
+    /** The token is reserved: forwards what the sequencer can number, and asks for the token if the rest needs it. */
+    private void forward(final long nowNs, final Effects<HolderEffect> out) {
+        ring.sequencing.forward(out);
+        if (ring.isTokenAskedFor || !ring.sequencing.needsToken()) {
+            return;
+        }
+        ring.isTokenAskedFor = true;
+        wake(nowNs, out);
+        if (forwarder.isSequencer()) {
+            out.add(new HolderEffect.RecallToken());
+        } else {
+            askForToken(out);
+        }
+    }
+
+    void returnCredit(final Effects<HolderEffect> out) {
+        final long packed = sendQueue.takeReturnableBytes();
+        if (packed > 0) {
+            out.add(new HolderEffect.ReturnCredit(packed));
         }
     }
 

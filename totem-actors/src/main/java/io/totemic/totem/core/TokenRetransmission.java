@@ -59,6 +59,16 @@ final class TokenRetransmission {
         return waitNs;
     }
 
+    /** The token that was just sent rests at a sequencer on its way, so its rotation is not measured. */
+    void onReserved() {
+        isMeasured = false;
+    }
+
+    /** How long a rotation has recently taken, in ns; 0 if that is not known. */
+    long rotationNs() {
+        return rotationNs;
+    }
+
     /**
      * The token is no longer held, because a node has something to send.
      *

@@ -5,6 +5,7 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.ArrayList;
@@ -44,7 +45,9 @@ final class TokenVisit {
         noteArrival();
         final boolean isToBeHeld = isToBeHeld();
         final boolean isAlone = ring.isLastSender && isUndisturbed();
-        final boolean isHinted = token.aru() == token.seq() && ring.hintWatch.onAllReceived(nowNs);
+        final boolean isHinted =
+                !SequenceNumbers.isBefore(token.aru(), ring.lastOriginatedSeq) && ring.hintWatch.onAllReceived(nowNs);
+        final int vetoHops = ring.sequencing.vetoHops(token.vetoHops() - 1, nowNs);
         final int backlog = backlogFrames();
         final List<RegularMessage> originated =
                 originate(allowedFrames(backlog) - arrival.retransmitted(), backlog, arrival.retransmitted());
@@ -56,14 +59,17 @@ final class TokenVisit {
                 backlog,
                 holder.isThrottling && ring.isSynchronised);
         final long keptNs;
-        if (isToBeHeld && originated.isEmpty()) {
+        if (token.isReserved()) {
+            keptNs = 0;
+        } else if (isToBeHeld && originated.isEmpty()) {
             keptNs = settings.timers().holdNs();
-        } else if (isHinted && isAlone && backlog == 0) {
-            keptNs = LoneSenderWatch.LONGEST_NS;
+        } else if (isHinted && isUndisturbed() && holder.sendQueue.isEmpty()) {
+            // Other senders wait meanwhile, so the wait must not cost more than the rotation that it saves.
+            keptNs = Math.min(LoneSenderWatch.LONGEST_NS, isAlone ? Long.MAX_VALUE : ring.retransmission.rotationNs());
         } else {
             keptNs = keptForNextNs(isAlone, originated);
         }
-        send(draft, originated, keptNs);
+        send(draft, originated, vetoHops, keptNs);
     }
 
     /** A ring with more members than its window has frames would otherwise need several rotations to synchronise. */
@@ -78,24 +84,32 @@ final class TokenVisit {
 
     /** The token was kept at the end of this visit, and now there is something to send. */
     void resume() {
+        final int vetoHops = ring.sequencing.vetoHops(token.vetoHops(), nowNs);
         final int backlog = backlogFrames();
         final List<RegularMessage> originated =
                 originate(ring.flowControl.allowedMore(token, backlog), backlog, ring.flowControl.sentInVisit());
         final OrfToken.Draft draft = token.edit();
         ring.flowControl.accountMore(draft, token, originated.size(), backlog);
-        send(draft, originated, keptForNextNs(isUndisturbed(), originated));
+        send(draft, originated, vetoHops, keptForNextNs(isUndisturbed(), originated));
     }
 
     /** Sends the frames, and then the token, unless it is kept for {@code keptNs}. */
-    private void send(final OrfToken.Draft draft, final List<RegularMessage> originated, final long keptNs) {
+    private void send(
+            final OrfToken.Draft draft, final List<RegularMessage> originated, final int vetoHops, final long keptNs) {
         final int seq = token.seq() + originated.size();
+        final boolean areCalls = holder.sendQueue.takeHint() && ring.isInstalled();
         if (!originated.isEmpty()) {
-            ring.hintWatch.onSent(holder.sendQueue.takeHint(), ring.isLastSender);
+            ring.hintWatch.onSent(areCalls);
             ring.noteOriginated(seq);
         }
         // Our new frames do not cross the network: we have everything up to them if we had everything before them.
         final int myAru = arrival.trackerAru() == token.seq() ? seq : arrival.trackerAru();
-        draft.sender(settings.self()).seq(seq);
+        draft.sender(settings.self()).seq(seq).vetoHops(vetoHops);
+        final boolean reserves =
+                vetoHops == 0 && !originated.isEmpty() && isUndisturbed() && ring.sequencing.reserves(arrival, nowNs);
+        if (reserves) {
+            draft.reservation(ring.sequencing.reservationOf(draft.build()));
+        }
         AruWatch.write(draft, token, settings.self().value(), myAru, seq);
         if (ring.recovery != null) {
             draft.retransmitting(ring.recovery.flagAfter(token.isRetransmitting(), !ring.recoveryFrames.isEmpty()));
@@ -104,10 +118,10 @@ final class TokenVisit {
 
         final boolean hasFailedToReceive =
                 ring.aruWatch.hasFailedToReceive(token.aru(), next.aru(), next.aruAddress(), nowNs);
-        final int ahead = hasFailedToReceive ? originated.size() : framesBeforeToken(originated);
+        final int ahead = hasFailedToReceive || areCalls ? originated.size() : framesBeforeToken(originated);
         multicast(originated, 0, ahead);
         if (!hasFailedToReceive) {
-            if (keptNs > 0) {
+            if (keptNs > 0 && !reserves) {
                 holder.holdToken(kept(next, myAru), nowNs + keptNs);
             } else {
                 pass(next);
@@ -115,6 +129,10 @@ final class TokenVisit {
         }
         multicast(originated, ahead, originated.size());
         noteOriginated(originated);
+        if (reserves) {
+            ring.sequencing.onReserved(next, arrival.released(), nowNs, out);
+        }
+        ring.sequencing.forward(out);
         if (hasFailedToReceive) {
             // After numbering: the messages have left the send queue, and are delivered with the last ones of this
             // ring.
@@ -171,10 +189,7 @@ final class TokenVisit {
     private void noteOriginated(final List<RegularMessage> originated) {
         if (!originated.isEmpty()) {
             out.add(new HolderEffect.Originated(ring.ringId, originated));
-            final long packed = holder.sendQueue.takeReturnableBytes();
-            if (packed > 0) {
-                out.add(new HolderEffect.ReturnCredit(packed));
-            }
+            holder.returnCredit(out);
         }
     }
 
@@ -211,7 +226,10 @@ final class TokenVisit {
     }
 
     private int backlogFrames() {
-        return ring.recovery == null ? holder.sendQueue.backlogFrames() : ring.recoveryFrames.size();
+        if (token.isReserved()) {
+            return 0;
+        }
+        return ring.recovery == null ? holder.forwarder.backlogFrames(holder.sendQueue) : ring.recoveryFrames.size();
     }
 
     private boolean hasAnyCapacity() {
@@ -246,7 +264,7 @@ final class TokenVisit {
     }
 
     private RegularMessage nextFrame(final int seq) {
-        final Packet packet = holder.sendQueue.nextPacket();
+        final Packet packet = holder.forwarder.nextPacket(holder.sendQueue);
         return packet == null
                 ? null
                 : new RegularMessage(

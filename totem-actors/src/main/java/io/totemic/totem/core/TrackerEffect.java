@@ -8,7 +8,9 @@ import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.membership.core.SealReport;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.List;
 
@@ -21,6 +23,16 @@ public sealed interface TrackerEffect {
     /** One method for each effect, so that an effect that is not handled is a compile error. */
     interface Handler {
         void retransmit(Retransmit effect);
+
+        void sendNumbered(SendNumbered effect);
+
+        void sendReceipt(SendReceipt effect);
+
+        void reportProgress(ReportProgress effect);
+
+        void deliverGap(DeliverGap effect);
+
+        void deliverUnnumbered(DeliverUnnumbered effect);
 
         void passToken(PassToken effect);
 
@@ -168,6 +180,46 @@ public sealed interface TrackerEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.reportPromptMember(this);
+        }
+    }
+
+    /** Multicast these frames of the sequencer, which are stored here. */
+    record SendNumbered(List<RegularMessage> frames) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendNumbered(this);
+        }
+    }
+
+    /** Send the receipt to each of these members. */
+    record SendReceipt(NodeSet targets, Receipt receipt) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendReceipt(this);
+        }
+    }
+
+    /** To the holder. */
+    record ReportProgress(ForwardProgress progress) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.reportProgress(this);
+        }
+    }
+
+    /** To the sync barrier, in one sequence with the frames: the frame with this seq is missing. */
+    record DeliverGap(RingId ringId, int seq) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.deliverGap(this);
+        }
+    }
+
+    /** To the sync barrier, after a gap: forwards of this node that it has not seen numbered. */
+    record DeliverUnnumbered(List<RegularMessage> frames) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.deliverUnnumbered(this);
         }
     }
 }

@@ -112,6 +112,7 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
                     return applied();
                 })
                 .onMessage(ServiceEvent.CreditReturned.class, m -> this)
+                .onMessage(ServiceEvent.GapReached.class, m -> this)
                 .onMessage(ServiceEvent.VerdictChanged.class, m -> this)
                 .onMessage(Rekeying.GetStatus.class, m -> {
                     m.replyTo().tell(core.status());

@@ -11,15 +11,18 @@ import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.KnownIds;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Pulse;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.totem.HolderCommand;
+import io.totemic.totem.SequencerCommand;
 import io.totemic.totem.TrackerCommand;
 import io.totemic.totem.loop.LoopDuty;
 import io.totemic.totem.loop.Pause;
@@ -50,6 +53,7 @@ public final class FrameAdapter implements LoopDuty {
     private final ActorRef<MembershipActor.Command> membership;
     private final ActorRef<TrackerCommand> tracker;
     private final ActorRef<HolderCommand> holder;
+    private final ActorRef<SequencerCommand> sequencer;
     private final ActorRef<PeerSignal> lease;
     private final Consumer<Pause> pauses;
     private final Consumer<Throwable> failures;
@@ -57,6 +61,7 @@ public final class FrameAdapter implements LoopDuty {
     private KnownIds known;
     private final Links.Receiver receiver = this::onFrame;
     private List<RegularMessage> batch = new ArrayList<>();
+    private final List<Forward> forwards = new ArrayList<>();
     private long receivedDataFrames;
 
     /**
@@ -75,6 +80,7 @@ public final class FrameAdapter implements LoopDuty {
             final ActorRef<MembershipActor.Command> membership,
             final ActorRef<TrackerCommand> tracker,
             final ActorRef<HolderCommand> holder,
+            final ActorRef<SequencerCommand> sequencer,
             final ActorRef<PeerSignal> lease,
             final Consumer<Pause> pauses,
             final Consumer<Throwable> failures) {
@@ -87,6 +93,7 @@ public final class FrameAdapter implements LoopDuty {
         this.membership = membership;
         this.tracker = tracker;
         this.holder = holder;
+        this.sequencer = sequencer;
         this.lease = lease;
         this.pauses = pauses;
         this.failures = failures;
@@ -185,11 +192,25 @@ public final class FrameAdapter implements LoopDuty {
             batch.add(frame);
             return;
         }
+        if (message instanceof Forward forward) {
+            receivedDataFrames++;
+            forwards.add(forward);
+            return;
+        }
+        if (message instanceof Receipt receipt) {
+            tracker.tell(new TrackerCommand.ReceiptReceived(receipt));
+            sequencer.tell(new SequencerCommand.ReceiptReceived(receipt));
+            return;
+        }
         // Data frames go first, because the link received them first.
         flushBatch();
         if (message instanceof OrfToken token) {
             publisher.counts().onReceived(FrameCounts.Kind.ORF_TOKEN);
-            tracker.tell(new TrackerCommand.TokenReceived(token));
+            if (token.reservation().isFor(publisher.self())) {
+                sequencer.tell(new SequencerCommand.TokenReturned(token));
+            } else {
+                tracker.tell(new TrackerCommand.TokenReceived(token));
+            }
         } else if (message instanceof Join join) {
             publisher.counts().onReceived(FrameCounts.Kind.JOIN);
             links.onCapabilities(join.sender(), join.capabilities());
@@ -217,6 +238,11 @@ public final class FrameAdapter implements LoopDuty {
     }
 
     private void flushBatch() {
+        if (!forwards.isEmpty()) {
+            sequencer.tell(new SequencerCommand.ForwardsReceived(List.copyOf(forwards)));
+            forwards.clear();
+        }
+
         if (!batch.isEmpty()) {
             if (batch.size() == 1) {
                 tracker.tell(new TrackerCommand.FramesReceived(List.of(batch.get(0))));

@@ -16,6 +16,7 @@ import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.codec.HandshakeCodec;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Handshake;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.KeyState;
@@ -24,6 +25,7 @@ import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.Nonce;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Pulse;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
@@ -89,6 +91,25 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     public void sendToken(final NodeId target, final OrfToken token) {
         counts.onSent(FrameCounts.Kind.ORF_TOKEN);
         unicast(target, token);
+    }
+
+    @Override
+    public void multicastAtOnce(final List<RegularMessage> frames) {
+        multicast(frames);
+        links.flush();
+    }
+
+    @Override
+    public void sendForward(final NodeId target, final Forward forward) {
+        sendControl(target, forward);
+        sentDataFrames++;
+    }
+
+    @Override
+    public void sendReceipt(final NodeSet targets, final Receipt receipt) {
+        final int length = sealed(FrameStreams.CONTROL, receipt, EnvelopeCodec.EVERYBODY);
+        targets.forEach(target -> links.sendControl(target, buffer, 0, length));
+        links.flush();
     }
 
     @Override
@@ -212,6 +233,10 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         final Deque<TotemMessage> taken = ownFrames;
         ownFrames = new ArrayDeque<>();
         return taken;
+    }
+
+    NodeId self() {
+        return self;
     }
 
     FrameCounts counts() {

@@ -52,6 +52,9 @@ public interface Links extends AutoCloseable {
     /** Runs driver and client, and offers refused frames again. Returns the work done. */
     int drive();
 
+    /** Sends what is waiting now, and not in the next turn: a thread that this turn wakes may take the core first. */
+    default void flush() {}
+
     /** Polls the data stream. Returns the number of frames. */
     int pollData(Receiver receiver, int limitFrames);
 

@@ -45,6 +45,11 @@ public abstract class PassingLinks implements Links {
     }
 
     @Override
+    public void flush() {
+        links.flush();
+    }
+
+    @Override
     public int drive() {
         return links.drive();
     }

@@ -31,6 +31,16 @@ final class LoopAlarms {
         return earliestNs;
     }
 
+    /** Whether an alarm that must not be late is due before this time. */
+    boolean hasExactBefore(final long timeNs) {
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).isExact && entries.get(i).dueNs < timeNs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Runs the alarms that are due at {@code nowNs}; returns how many. An alarm that is set meanwhile goes off at the
      * next call, even if it is due.
@@ -66,6 +76,7 @@ final class LoopAlarms {
         private final Runnable onSet;
         private long dueNs = Deadlines.NONE;
         private boolean isDue;
+        private boolean isExact;
 
         Entry(final Runnable onDue, final Runnable onSet) {
             this.onDue = onDue;
@@ -76,8 +87,15 @@ final class LoopAlarms {
         public void set(final long newDueNs) {
             onSet.run();
             dueNs = newDueNs;
+            isExact = false;
             isDue = false;
             earliestNs = Math.min(earliestNs, newDueNs);
+        }
+
+        @Override
+        public void setExactly(final long newDueNs) {
+            set(newDueNs);
+            isExact = true;
         }
     }
 }

@@ -439,9 +439,11 @@ public final class RingLoop extends AbstractExecutorService implements RingTime,
     }
 
     /** Sleeps in the link until a frame arrives; returns false if that is not possible. */
-    private boolean sleep(final long waitNs) {
+    private boolean sleep(final long wantedNs) {
+        // A frame does not end a park, so it is better to sleep a little too long.
+        final long waitNs = Math.max(wantedNs, SHORTEST_SLEEP_NS);
         final LoopDuty slept = duty;
-        if (slept == null || heldTurns > 0 || waitNs < SHORTEST_SLEEP_NS) {
+        if (slept == null || heldTurns > 0 || alarms.hasExactBefore(nowNs + SHORTEST_SLEEP_NS)) {
             return false;
         }
         boolean hasSlept = true;

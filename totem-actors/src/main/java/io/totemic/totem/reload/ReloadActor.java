@@ -120,6 +120,7 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
                     return applied();
                 })
                 .onMessage(ServiceEvent.CreditReturned.class, m -> this)
+                .onMessage(ServiceEvent.GapReached.class, m -> this)
                 .onMessage(ServiceEvent.VerdictChanged.class, m -> this)
                 .onMessage(Reloading.Reload.class, m -> {
                     lastTicket = lastTicket == Integer.MAX_VALUE ? 1 : lastTicket + 1;

@@ -6,11 +6,11 @@ package io.totemic.totem.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.TokenHint;
+import io.totemic.protocol.Dispatch.Purpose;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Node 2 of three sends safe messages with a {@link TokenHint}. */
+/** Node 2 of three sends calls on a ring without a sequencer. */
 final class HintedTokenTest {
     private static final String PASSED = "token to 3";
 
@@ -19,16 +19,16 @@ final class HintedTokenTest {
 
     @Test
     void shouldSendTheNextWriteOfALoneWriterAtOnce() {
-        warmUp(TokenHint.SENDER_CONTINUES);
+        warmUp(Purpose.CALL);
 
         assertThat(visit()).isEmpty();
-        assertThat(node.submit(TokenHint.SENDER_CONTINUES)).contains(PASSED);
+        assertThat(node.submit(Purpose.CALL)).contains(PASSED);
         assertThat(node.sent().seq()).isEqualTo(seq + 1);
     }
 
     @Test
     void shouldWaitOnlyOnceForAWriteThatDoesNotCome() {
-        warmUp(TokenHint.SENDER_CONTINUES);
+        warmUp(Purpose.CALL);
         visit();
 
         assertThat(node.after(LoneSenderWatch.LONGEST_NS - 1)).isEmpty();
@@ -38,47 +38,46 @@ final class HintedTokenTest {
 
     @Test
     void shouldNotDelayAMessageWithoutTheHint() {
-        warmUp(TokenHint.SENDER_CONTINUES);
-        node.submit(TokenHint.NONE);
-        write(TokenHint.SENDER_CONTINUES);
+        warmUp(Purpose.CALL);
+        node.submit(Purpose.ORDINARY);
+        write(Purpose.CALL);
 
         assertThat(visit()).containsExactly(PASSED);
     }
 
     @Test
     void shouldNotWaitBeforeAllHaveTheWrite() {
-        warmUp(TokenHint.SENDER_CONTINUES);
+        warmUp(Purpose.CALL);
 
         assertThat(node.visit(node.token(seq).aru(seq - 1, 3))).containsExactly(PASSED);
         assertThat(visit()).isEmpty();
     }
 
     @Test
-    void shouldNotWaitOnceAnotherNodeSends() {
-        warmUp(TokenHint.SENDER_CONTINUES);
+    void shouldWaitNoLongerThanARotationIfAnotherNodeSends() {
+        warmUp(Purpose.CALL);
         seq++;
 
-        assertThat(visit()).containsExactly(PASSED);
-        write(TokenHint.SENDER_CONTINUES);
-        assertThat(visit()).containsExactly(PASSED);
+        assertThat(visit()).isEmpty();
+        assertThat(node.after(node.holder.ring.retransmission.rotationNs())).containsExactly(PASSED);
     }
 
     @Test
     void shouldNotWaitForAWriterThatTakesItsTime() {
         for (int i = 0; i < 10; i++) {
-            write(TokenHint.SENDER_CONTINUES);
+            write(Purpose.CALL);
             assertThat(visit()).containsExactly(PASSED);
             node.after(LoneSenderWatch.LONGEST_NS + 1);
         }
     }
 
-    private void warmUp(final TokenHint hint) {
+    private void warmUp(final Purpose hint) {
         for (int i = 0; i <= HintWatch.PROMPT_SCORE; i++) {
             write(hint);
         }
     }
 
-    private void write(final TokenHint hint) {
+    private void write(final Purpose hint) {
         node.submit(hint);
         visit();
         seq++;

@@ -12,10 +12,13 @@ import static io.totemic.totem.core.Totems.seqs;
 import static io.totemic.totem.core.Totems.settings;
 
 import io.totemic.membership.core.RecoveryPlan;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
-import io.totemic.protocol.TokenHint;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
@@ -50,8 +53,12 @@ final class HolderDriver {
     }
 
     private HolderDriver(final TotemSettings settings, final int... members) {
+        this(settings, firstPlan(RING, nodes(members)));
+    }
+
+    private HolderDriver(final TotemSettings settings, final RecoveryPlan plan) {
         holder = new TokenHolder(settings);
-        plan = firstPlan(RING, nodes(members));
+        this.plan = plan;
     }
 
     static HolderDriver inRecovery(final int self, final byte[]... oldFrames) {
@@ -74,7 +81,21 @@ final class HolderDriver {
 
     /** A member of the ring of 1, 2 and 3 in OPERATIONAL, synchronised. */
     static HolderDriver installed(final TotemSettings settings) {
-        final HolderDriver driver = inRecovery(settings);
+        return installed(inRecovery(settings));
+    }
+
+    /** The same on a ring that can have a sequencer, once the vetoes of its start are over. */
+    static HolderDriver capable(final int self) {
+        final HolderDriver driver = new HolderDriver(
+                settings(self),
+                new RecoveryPlan(
+                        RING, nodes(1, 2, 3), RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Capabilities.ALL));
+        driver.holder.onRecover(driver.plan, List.of(), driver.nowNs);
+        installed(driver).nowNs += ReservationPolicy.VETO_AFTER_NEED_NS;
+        return driver;
+    }
+
+    private static HolderDriver installed(final HolderDriver driver) {
         for (int visit = 0; visit < 4; visit++) {
             driver.visit(driver.token(0));
         }
@@ -123,9 +144,14 @@ final class HolderDriver {
         steps();
     }
 
-    List<String> submit(final TokenHint hint) {
+    List<String> submit(final Dispatch.Purpose purpose) {
+        return submit(purpose, 1);
+    }
+
+    List<String> submit(final Dispatch.Purpose purpose, final int bytes) {
         holder.onSubmit(
-                List.of(new OutgoingMessage(ServiceId.CPG, Guarantee.SAFE, new byte[0], new byte[1], hint)),
+                List.of(new OutgoingMessage(
+                        ServiceId.CPG, Guarantee.SAFE, new byte[0], new byte[bytes], new Dispatch(purpose, 0))),
                 nowNs,
                 out);
         return steps();
@@ -154,6 +180,11 @@ final class HolderDriver {
     List<String> after(final long ns) {
         nowNs += ns;
         holder.onTime(nowNs, out);
+        return steps();
+    }
+
+    List<String> progress(final ForwardProgress progress) {
+        holder.onProgress(progress, nowNs, out);
         return steps();
     }
 
@@ -211,6 +242,32 @@ final class HolderDriver {
             @Override
             public void originated(final HolderEffect.Originated effect) {
                 words[0] = "originated " + seqs(effect.frames());
+            }
+
+            @Override
+            public void sendForward(final HolderEffect.SendForward effect) {
+                words[0] = "forward " + effect.forward().number() + " to " + effect.target();
+            }
+
+            @Override
+            public void sendConfirmation(final HolderEffect.SendConfirmation effect) {
+                words[0] = "confirm " + effect.receipt().confirmedSeq();
+            }
+
+            @Override
+            public void startSequencer(final HolderEffect.StartSequencer effect) {
+                words[0] = "grant";
+            }
+
+            @Override
+            public void recallToken(final HolderEffect.RecallToken effect) {
+                words[0] = "recall";
+            }
+
+            @Override
+            public void passOpenForwards(final HolderEffect.PassOpenForwards effect) {
+                words[0] = "open "
+                        + effect.forwards().stream().map(Forward::number).toList();
             }
 
             @Override

@@ -59,6 +59,7 @@ class RetransmitTrackerTest {
                         "install 1.8",
                         "deliver 2",
                         "transitional 1.8 after 1.4: 1 2, left 3",
+                        "gap 3",
                         "deliver 5 8",
                         "regular 1.8: 1 2 4, joined 4");
     }

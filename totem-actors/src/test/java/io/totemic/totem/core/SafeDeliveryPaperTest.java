@@ -132,7 +132,9 @@ class SafeDeliveryPaperTest {
                 .containsExactly(
                         "install 1.8",
                         "transitional 1.8 after 1.4: 1 2, left 3",
-                        "deliver 1 4",
+                        "deliver 1",
+                        "gap 2",
+                        "deliver 4",
                         "regular 1.8: 1 2 4, joined 4");
     }
 
@@ -155,6 +157,7 @@ class SafeDeliveryPaperTest {
                 .containsExactly(
                         "install 1.c",
                         "transitional 1.c after 1.4: 2, left 1 3",
+                        "gap 2",
                         "deliver 3",
                         "regular 1.c: 2, joined ");
     }

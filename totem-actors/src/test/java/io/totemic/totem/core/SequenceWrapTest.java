@@ -47,6 +47,7 @@ class SequenceWrapTest {
                     .containsExactly(
                             "install 1.8",
                             "transitional 1.8 after 1.4: 1 2, left 3",
+                            "gap " + (border - 1),
                             "deliver " + seqsOf(border),
                             "regular 1.8: 1 2 4, joined 4");
         }

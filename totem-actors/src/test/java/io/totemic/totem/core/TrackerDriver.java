@@ -19,6 +19,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,16 @@ final class TrackerDriver {
 
     List<String> visit(final OrfToken.Draft draft) {
         tracker.onToken(draft.build(), nowNs, out);
+        return steps();
+    }
+
+    List<String> receipt(final int sender, final int aru, final int confirmedSeq) {
+        tracker.onReceipt(new Receipt(node(sender), OLD, aru, confirmedSeq), out);
+        return steps();
+    }
+
+    List<String> number(final RegularMessage frame) {
+        tracker.onNumbered(List.of(frame), out);
         return steps();
     }
 
@@ -172,6 +183,31 @@ final class TrackerDriver {
             @Override
             public void retransmit(final TrackerEffect.Retransmit effect) {
                 words[0] = "retransmit " + seqs(effect.frames());
+            }
+
+            @Override
+            public void sendNumbered(final TrackerEffect.SendNumbered effect) {
+                words[0] = "multicast " + seqs(effect.frames());
+            }
+
+            @Override
+            public void sendReceipt(final TrackerEffect.SendReceipt effect) {
+                words[0] = "receipt " + effect.receipt().aru() + " to " + effect.targets();
+            }
+
+            @Override
+            public void reportProgress(final TrackerEffect.ReportProgress effect) {
+                words[0] = effect.progress().news() + " " + effect.progress().number();
+            }
+
+            @Override
+            public void deliverGap(final TrackerEffect.DeliverGap effect) {
+                words[0] = "gap " + effect.seq();
+            }
+
+            @Override
+            public void deliverUnnumbered(final TrackerEffect.DeliverUnnumbered effect) {
+                words[0] = effect.frames().size() + " unnumbered";
             }
 
             @Override

@@ -75,6 +75,7 @@ class ReloadActorTest {
                 new ServiceEvent.ConfigurationChanged(CONFIGURATION),
                 new ServiceEvent.Synchronised(CONFIGURATION, ALONE, new TreeMap<>(), null),
                 new ServiceEvent.MessagesDelivered(List.of()),
+                new ServiceEvent.GapReached(new RingId(NodeId.of(1), 4), 1),
                 new ServiceEvent.CreditReturned(3),
                 new ServiceEvent.VerdictChanged(new QuorumVerdict(QuorumVerdict.State.QUORATE, 1, 1, 1)),
                 new Reloading.Reload("", answers.getRef()),

@@ -453,6 +453,13 @@ final class Agreement {
         return majorities.isMajority(holds) && nextSet().isMajority(reports.nodesWhere(holds));
     }
 
+    /** The nodes whose replicas need no transfer. */
+    NodeSet nodesWithState() {
+        return isFromNothing()
+                ? reports.present()
+                : reports.nodesWhere(reports.ofChosen().toList()::contains);
+    }
+
     boolean isHeldByAll() {
         return reports.ofChosen().count() == reports.all().size();
     }

@@ -25,9 +25,10 @@ final class CatchUp {
     private final LogTail tail;
     private final Pacing pacing;
 
-    /** The version at the end of the last regular configuration; null if a state has been in force here since. */
+    /** The last confirmed version of the last regular configuration; null if a state has been in force here since. */
     private Version checkpoint;
 
+    private Version shown = Version.UNKNOWN;
     private int snapshotsDecoding;
     private boolean hasReplayFailed;
 
@@ -77,10 +78,15 @@ final class CatchUp {
         return transfer == null ? 0 : transfer.keptBytes();
     }
 
-    /** What this replica applies from here on may not become part of the next state. */
+    void onShown(final Version version) {
+        shown = version;
+    }
+
+    /** What is not confirmed by now may not become part of the next state. */
     void onRingEnded(final Version version, final Effects<ReplicaEffect> out) {
-        checkpoint = version;
-        out.add(new StateEffect.KeepCheckpoint());
+        final boolean isShown = !isDecoding() && shown.epoch() == version.epoch();
+        checkpoint = isShown ? shown : version;
+        out.add(new StateEffect.KeepCheckpoint(isShown));
     }
 
     void onApplied(final LogEntry entry) {

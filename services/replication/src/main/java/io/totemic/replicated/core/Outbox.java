@@ -9,7 +9,6 @@ import io.totemic.protocol.group.SendResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * What a replica wants to send. One message is handed over at a time, and the next one when that was accepted, so that
@@ -77,17 +76,11 @@ final class Outbox {
         isStale = handedOver != null && !(handedOver instanceof ReplicaMessage.Requests);
     }
 
-    /** Removes all waiting requests. */
-    void drainWaiting(final Consumer<Entry> consumer) {
-        for (Entry entry = waiting.pollFirst(); entry != null; entry = waiting.pollFirst()) {
-            consumer.accept(entry);
-        }
-        waitingBytes = 0;
-    }
-
     /** Refuses all waiting requests. */
     void refuseWaiting(final ReplicaEffect.Refusal refusal, final Effects<ReplicaEffect> out) {
-        drainWaiting(entry -> out.add(entry.refused(refusal)));
+        waiting.forEach(entry -> out.add(entry.refused(refusal)));
+        waiting.clear();
+        waitingBytes = 0;
     }
 
     /** Hands over the next message, if one may be handed over. */

@@ -36,11 +36,11 @@ import java.util.Optional;
  * <p>Another change before that starts the procedure again; so does the death of the member that sends the state.
  *
  * <b>Everything that is decided is decided by a place in the order of a ring</b>, whether it is delivered in the
- * regular configuration or in the transitional one that ends the ring. So two replicas that come from one ring can
- * differ only in how far they got. What is safe and was delivered in the regular configuration has been received by all
- * others of the ring, which will get at least as far: only that is answered as done. What is delivered in the
- * transitional configuration is applied, since others may have answered it, and answered as unknown. Answers from a
- * durable state also wait for the disks ({@link Durability}).
+ * regular configuration or in the transitional one that ends the ring, up to its first gap. So two replicas that come
+ * from one ring can differ only in how far they got. What is safe and was delivered in the regular configuration has
+ * been received by all others of the ring, which will get at least as far: only that is answered as done. What is
+ * delivered in the transitional configuration is applied, since others may have answered it, and answered as unknown.
+ * Answers from a durable state also wait for the disks ({@link Durability}).
  *
  * <p>Not thread-safe; called only by the actor of the replica. Source:
  * {@code docs/decisions/0016-replicated-state-machine.md}.
@@ -136,6 +136,11 @@ public final class Replica {
     /** Whether commands are refused although no member has any trace of a state, as at the very first start. */
     public boolean isNew() {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();
+    }
+
+    /** How requests are to be sent now. */
+    public Confirmation confirmation() {
+        return rounds.confirmation();
     }
 
     /** The cluster and the nodes of the state. */
@@ -386,8 +391,12 @@ public final class Replica {
         rounds.onRoster(ringId, roster, out);
     }
 
-    /** A message of the group was delivered. */
+    /** A message of the group was delivered, or the empty one that marks a gap. */
     public void onDelivered(final MemberEvent.Delivered delivered, final Effects<ReplicaEffect> out) {
+        if (delivered.content().length() == 0 && delivered.sender().equals(self)) {
+            rounds.onGap(delivered.position().ringId(), out);
+            return;
+        }
         final ReplicaMessage message = ReplicaMessage.decode(delivered.payload());
         final GroupMember sender = delivered.sender();
         attendance.onSignOfLife(sender);
@@ -435,6 +444,11 @@ public final class Replica {
     }
 
     // Results of effects on the state.
+
+    /** Clients see the state of this version, which is confirmed. */
+    public void onShown(final Version shown) {
+        catchUp.onShown(shown);
+    }
 
     /** The encoded state would have about this length. */
     public void onStateBytes(final long stateBytes) {

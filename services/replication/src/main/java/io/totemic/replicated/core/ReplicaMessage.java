@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /**
  * What replicas multicast to each other. All messages that decide something are safe: once one replica on a ring has
  * received such a message, all nodes of that ring have it, and every replica that continues from there decides the
- * same.
+ * same. Requests may be sent with less; see {@link Confirmation}.
  */
 public sealed interface ReplicaMessage {
 
@@ -63,6 +63,9 @@ public sealed interface ReplicaMessage {
 
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
     record Stored(Round round, long index) implements ReplicaMessage {}
+
+    /** The sender has received the state that this round has chosen. */
+    record CaughtUp(Round round) implements ReplicaMessage {}
 
     /** The sender gives up the transfer of this round, because it can hold back only so many bytes of requests. */
     record Outrun(Round round, long roomBytes) implements ReplicaMessage {}
@@ -129,6 +132,7 @@ public sealed interface ReplicaMessage {
     default Guarantee guarantee() {
         final boolean decidesNothing = this instanceof Open
                 || this instanceof Stored
+                || this instanceof CaughtUp
                 || this instanceof Outrun
                 || this instanceof Erased
                 || this instanceof Notice
@@ -161,16 +165,17 @@ public sealed interface ReplicaMessage {
             return buffer.putInt(roster.expectedVotes()).array();
         }
         if (this instanceof Tell tell) {
-            final ByteBuffer buffer = ByteBuffer.allocate(1
-                    + ROUND_BYTES
-                    + Version.BYTES
-                    + 2
-                    + Provenance.BYTES
-                    + tell.counting.sizeBytes()
-                    + 2
-                    + tell.bases.size() * Version.BYTES
-                    + (tell.isKeeper ? 1 : 0));
-            putRound(buffer.put((byte) 3), tell.round);
+            final ByteBuffer buffer = begin(
+                    3,
+                    tell.round,
+                    Version.BYTES
+                            + 2
+                            + Provenance.BYTES
+                            + tell.counting.sizeBytes()
+                            + 2
+                            + tell.bases.size() * Version.BYTES
+                            + (tell.isKeeper ? 1 : 0));
+
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
             tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
             tell.bases.forEach(base -> base.encode(buffer));
@@ -178,28 +183,25 @@ public sealed interface ReplicaMessage {
             return (tell.isKeeper ? buffer.put((byte) 1) : buffer).array();
         }
         if (this instanceof Stored stored) {
-            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 7), stored.round)
-                    .putLong(stored.index)
-                    .array();
+            return begin(7, stored.round, Long.BYTES).putLong(stored.index).array();
         }
         if (this instanceof Outrun outrun) {
-            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES + Long.BYTES).put((byte) 20), outrun.round)
-                    .putLong(outrun.roomBytes)
-                    .array();
+            return begin(20, outrun.round, Long.BYTES).putLong(outrun.roomBytes).array();
         }
         if (this instanceof Depart) {
             return new byte[] {5};
         }
         if (this instanceof Begin begin) {
-            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES).put((byte) 6), begin.round)
-                    .array();
+            return begin(6, begin.round, 0).array();
         }
         if (this instanceof Destroy destroy) {
-            return putRound(ByteBuffer.allocate(1 + ROUND_BYTES).put((byte) 10), destroy.round)
-                    .array();
+            return begin(10, destroy.round, 0).array();
+        }
+        if (this instanceof CaughtUp caughtUp) {
+            return begin(22, caughtUp.round, 0).array();
         }
         if (this instanceof Erased erased) {
-            return putRound(ByteBuffer.allocate(2 + ROUND_BYTES).put((byte) 21), erased.round)
+            return begin(21, erased.round, 1)
                     .put((byte) (erased.isComplete ? 1 : 0))
                     .array();
         }
@@ -207,10 +209,7 @@ public sealed interface ReplicaMessage {
             return NoticeCodec.encode(notice);
         }
         final Chunk chunk = (Chunk) this;
-        return putRound(
-                        ByteBuffer.allocate(1 + ROUND_BYTES + 2 * Integer.BYTES + chunk.bytes.length)
-                                .put((byte) (chunk.isTail ? 11 : 4)),
-                        chunk.round)
+        return begin(chunk.isTail ? 11 : 4, chunk.round, 2 * Integer.BYTES + chunk.bytes.length)
                 .putInt(chunk.offset)
                 .putInt(chunk.totalBytes)
                 .put(chunk.bytes)
@@ -220,8 +219,10 @@ public sealed interface ReplicaMessage {
     /** Length of an encoded round. */
     int ROUND_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
 
-    private static ByteBuffer putRound(final ByteBuffer buffer, final Round round) {
-        return buffer.putLong(round.ringSeq())
+    private static ByteBuffer begin(final int type, final Round round, final int furtherBytes) {
+        return ByteBuffer.allocate(1 + ROUND_BYTES + furtherBytes)
+                .put((byte) type)
+                .putLong(round.ringSeq())
                 .putInt(round.opener().node().value())
                 .putInt(round.opener().number())
                 .putLong(round.number());
@@ -263,6 +264,7 @@ public sealed interface ReplicaMessage {
                 case 10 -> new Destroy(getRound(buffer));
                 case 20 -> new Outrun(getRound(buffer), buffer.getLong());
                 case 21 -> new Erased(getRound(buffer), buffer.get() != 0);
+                case 22 -> new CaughtUp(getRound(buffer));
                 default -> NoticeCodec.decode(bytes[0], buffer);
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {

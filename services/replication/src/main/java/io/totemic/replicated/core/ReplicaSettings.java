@@ -36,18 +36,6 @@ public record ReplicaSettings(
         require(heldBackBytesMax >= 1, "heldBackBytesMax", heldBackBytesMax, 1);
     }
 
-    /** For the replica of an application. */
-    public ReplicaSettings(
-            final int replicas,
-            final int chunkBytes,
-            final int waitingBytesMax,
-            final int heldBackBytesMax,
-            final NewLife newLife,
-            final boolean isAlone,
-            final boolean hasLeasedReads) {
-        this(replicas, chunkBytes, waitingBytesMax, heldBackBytesMax, newLife, isAlone, hasLeasedReads, false);
-    }
-
     StatePolicy policy() {
         return StatePolicy.of(newLife);
     }

@@ -9,6 +9,7 @@ import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -54,6 +55,8 @@ final class Rounds {
 
     private Agreement agreement;
     private Position decidedAt;
+    private NodeSet nodesInForce = NodeSet.EMPTY;
+    private RingId ringWithGap;
     private boolean hasChosenState;
     private boolean hasAskedAgain;
 
@@ -163,6 +166,13 @@ final class Rounds {
         return phase == Phase.IN_FORCE && hasChosenState;
     }
 
+    /** A leased read relies on its node having received every write that was answered. */
+    Confirmation confirmation() {
+        return isServed() && ring.has(Capability.STOP_AT_GAPS) && isOrdered() && !agreement.hasLeasedReads()
+                ? Confirmation.of(durability.isDurable(), custody.set(), nodesInForce)
+                : Confirmation.BY_ALL;
+    }
+
     private int mostReplicas() {
         if (custody.set().hasNodes()) {
             return custody.set().nodes().size();
@@ -252,7 +262,7 @@ final class Rounds {
 
     void onChangeOver(final long number) {
         // The last replica that leaves is told that there are no members.
-        if (number == changes && ring.isQuorate() && !ring.isTransitional() && members.indexOf(self) == 0) {
+        if (number == changes && ring.isQuorate() && !ring.isTransitional() && isFirst()) {
             open();
         }
     }
@@ -274,16 +284,30 @@ final class Rounds {
         });
     }
 
+    /** Nothing more of this ring is applied, so that all states from it are prefixes of one sequence. */
+    void onGap(final RingId ringId, final Effects<ReplicaEffect> out) {
+        if (ring.has(Capability.STOP_AT_GAPS)) {
+            ringWithGap = ringId;
+            giveUpHeld(out);
+        }
+    }
+
     void onMessage(
             final GroupMember sender,
             final ReplicaMessage message,
             final Position position,
             final Effects<ReplicaEffect> out) {
-        if (message instanceof ReplicaMessage.Requests batch) {
+        if (position.ringId().equals(ringWithGap)) {
+            if (sender.equals(self) && message instanceof ReplicaMessage.Requests own) {
+                own.entries().forEach(entry -> out.add(entry.refused(ReplicaEffect.Refusal.UNKNOWN)));
+            }
+        } else if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
         } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
             durability.onStored(sender.node(), stored.index());
             confirm(out);
+        } else if (message instanceof ReplicaMessage.CaughtUp caughtUp && isCurrent(caughtUp.round())) {
+            nodesInForce = nodesInForce.plus(sender.node());
         } else if (message instanceof ReplicaMessage.Open open) {
             onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
         } else if (message instanceof ReplicaMessage.Tell tell) {
@@ -370,6 +394,12 @@ final class Rounds {
         final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
         agreement = new Agreement(
                 round, members, ring.replicas(), roster, ring.configuration().capabilities());
+        if (isFirst()
+                && !round.opener().equals(self)
+                && !custody.rosterOf(ring.configuration()).orElse(roster).equals(roster)) {
+            // A member that was the first until a moment ago may have replaced a round with a later roster.
+            open();
+        }
         if (isBesideOlderBuild() || !fitsInto(roster, out)) {
             // Without this report, no member continues.
             return;
@@ -477,6 +507,7 @@ final class Rounds {
             out.add(new StateEffect.KeepFile());
         }
         decidedAt = position;
+        nodesInForce = agreement.nodesWithState();
         if (isOrdered()) {
             // Earlier requests of their senders may have been lost with the last round.
             outbox.putBack(held.drainKeeping(self));
@@ -523,6 +554,9 @@ final class Rounds {
     }
 
     void onCaughtUp(final Effects<ReplicaEffect> out) {
+        if (ring.has(Capability.STOP_AT_GAPS)) {
+            outbox.add(new ReplicaMessage.CaughtUp(agreement.round()));
+        }
         version = agreement.chosen();
         hasChosenState = true;
         goOn(out);

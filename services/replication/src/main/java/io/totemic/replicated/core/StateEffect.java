@@ -92,8 +92,8 @@ public sealed interface StateEffect extends ReplicaEffect {
         }
     }
 
-    /** Keep the state as it is now, until the next {@link Retain}. */
-    record KeepCheckpoint() implements StateEffect {
+    /** Keep the current state, or the one that clients see, until the next {@link Retain}. */
+    record KeepCheckpoint(boolean isOfClients) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
             handler.keepCheckpoint(this);

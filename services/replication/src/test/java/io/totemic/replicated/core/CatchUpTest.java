@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class CatchUpTest {
 
     private final HandMadeGroup group =
-            new HandMadeGroup(new ReplicaSettings(0, 64, 1000, 1000, NewLife.WHEN_TOLD, false, false));
+            new HandMadeGroup(new ReplicaSettings(0, 64, 1000, 1000, NewLife.WHEN_TOLD, false, false, false));
 
     @BeforeEach
     void begin() {
@@ -56,6 +56,22 @@ final class CatchUpTest {
 
         assertThat(group.on(3).received).containsExactly("3 after a step back");
         assertAllServe("[]a[12]b[123]");
+    }
+
+    @Test
+    void shouldApplyNothingBeyondAGapAndSoNotOutgrowAWriteThatItMissed() {
+        write("a", 1, 2);
+        group.on(3).execute("x");
+        group.on(3).execute("y");
+        group.transitional(3);
+        group.gap(3);
+        group.deliver(3, 3);
+        group.deliver(3, 3);
+        assertThat(group.on(3).answers).containsExactly("1 UNKNOWN", "2 UNKNOWN");
+
+        agree(1, 2, 3);
+
+        assertAllServe("[]a[123]");
     }
 
     @Test

@@ -431,6 +431,19 @@ final class HandMadeGroup {
         return message;
     }
 
+    /** The transitional configuration of this node skips a frame. */
+    void gap(final int node) {
+        final Member member = on(node);
+        member.core.onDelivered(
+                new MemberEvent.Delivered(
+                        NAME,
+                        member.self,
+                        new Position(new RingId(NodeId.of(1), ringSeq), ++delivered, 0),
+                        new byte[0]),
+                member.effects);
+        member.settle();
+    }
+
     /** Delivers all messages of these nodes, and those that result from them, to all of them. */
     void deliverAll(final int... nodes) {
         boolean isDelivered = true;

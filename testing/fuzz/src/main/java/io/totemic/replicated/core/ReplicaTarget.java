@@ -96,6 +96,7 @@ public final class ReplicaTarget implements FuzzTarget {
                         new ReplicaMessage.Back(),
                         new ReplicaMessage.Outrun(ROUND, 1000),
                         new ReplicaMessage.Erased(ROUND, true),
+                        new ReplicaMessage.CaughtUp(ROUND),
                         new ReplicaMessage.Troubles(true, false)),
                 row(
                         new ReplicaMessage.Depart(),

@@ -10,6 +10,7 @@ import io.totemic.fuzz.FuzzTarget;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.RegularMessage;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -58,13 +59,21 @@ public final class PacketTarget implements FuzzTarget {
         queue.add(new OutgoingMessage(ServiceId.CPG, new byte[700]));
         queue.add(new OutgoingMessage(ServiceId.VOTEQUORUM, new byte[] {6}));
         final ByteArrayOutputStream row = new ByteArrayOutputStream();
+        final List<Forward> forwards = new ArrayList<>();
         for (Packet packet = queue.nextPacket(); packet != null; packet = queue.nextPacket()) {
-            row.write(1);
-            row.write(packet.payload().length);
-            row.write(packet.payload().length >> 8);
-            row.writeBytes(packet.payload());
+            append(row, packet.payload());
+            forwards.add(new Forward(NodeId.of(3), RING, 7, forwards.size() + 1, 0, 1, false, packet.payload()));
         }
-        return List.of(row.toByteArray());
+        final ByteArrayOutputStream bundle = new ByteArrayOutputStream();
+        append(bundle, Bundle.frameOf(NodeId.of(2), 1, 0, forwards).payload());
+        return List.of(row.toByteArray(), bundle.toByteArray());
+    }
+
+    private static void append(final ByteArrayOutputStream row, final byte[] payload) {
+        row.write(1);
+        row.write(payload.length);
+        row.write(payload.length >> 8);
+        row.writeBytes(payload);
     }
 
     @Override

@@ -97,7 +97,10 @@ public enum HistoryKind {
     /** Roles in each model, with listeners that are slow and throw, and nodes that drain. */
     ROLES(RoleHistory::new),
     /** Clients of keepers that pause, drift, are cut off and lose their nodes, with locks, an election and a map. */
-    CLIENTS(ClientHistory::new);
+    CLIENTS(ClientHistory::new),
+
+    /** A busy map, confirmed by all nodes, a majority or the disks, while its sequencer or a follower fails. */
+    SEQUENCER(SequencerHistory::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

@@ -14,6 +14,7 @@ import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.NodeView;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,8 +114,12 @@ final class SickHistory implements History {
         final NodeSet healthy = chooseSickNodes();
         // Long enough for the promises that the nodes assume after their start to end.
         cluster.runFor(Duration.ofMillis(config.totem().consensusMs()));
+        final Duration healthyFor = Duration.ofMillis(1 + random.nextInt(1000));
+        if (!sick.isEmpty() && cluster.seed() % 2 == 0) {
+            makeSequencer(maps.on(sick.firstKey().value()), healthyFor);
+        }
         service.watch(healthy);
-        service.runFor(Duration.ofMillis(1 + random.nextInt(1000)));
+        service.runFor(healthyFor);
         final Duration hang = phase.multipliedBy(3);
         sick.forEach((node, sickness) -> {
             final Sickness.Course course = sickness.inflict(cluster, node, hang);
@@ -124,7 +129,14 @@ final class SickHistory implements History {
             }
             count("faults: " + sickness);
         });
-        service.runFor(phase);
+        service.runFor(allowedGap().plusSeconds(1));
+        // A node that only forwards to a sequencer sends no data, so its loss has done no harm so far.
+        sick.forEach((node, sickness) -> {
+            if (sickness == Sickness.LOST_DATA) {
+                cluster.act(new Action.Send(node, 1, Sickness.SHORT_FRAME_BYTES));
+            }
+        });
+        service.runFor(allowedGap().plusSeconds(1));
         disturb(healthy, service, phase);
         service.runFor(phase);
         checkNames(healthy);
@@ -140,6 +152,19 @@ final class SickHistory implements History {
         return mistakes.stream()
                 .map(each -> each + "; " + String.join("; ", story))
                 .toList();
+    }
+
+    /** Writes to this map before anybody else does, and goes on until a second after the sickness has begun. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the writes of a sick node may wait for ever
+    private void makeSequencer(final ReplicatedMap<String, String> map, final Duration healthyFor) {
+        count("runs with a sick sequencer");
+        final Duration end = cluster.now().plus(healthyFor).plusSeconds(2);
+        cluster.every(Duration.ofMillis(100), () -> {
+            if (cluster.now().compareTo(end) < 0) {
+                map.put("first", "");
+            }
+        });
+        cluster.runFor(Duration.ofSeconds(1));
     }
 
     /** Returns the others. */

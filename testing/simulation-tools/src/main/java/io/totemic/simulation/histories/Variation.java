@@ -84,7 +84,8 @@ public record Variation(
                     QUEUE,
                     LEASED_READS -> EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));
-            case LARGE_LOCK_TABLE, ROLLING_RESTARTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
+            case LARGE_LOCK_TABLE, ROLLING_RESTARTS, SEQUENCER ->
+                EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
             // The operator gives the nodes votes that a device does not allow.
             case PEOPLE, KEPT_PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));
             // It draws the quorum options itself, the device among them.

@@ -69,7 +69,10 @@ final class OtherLifeTest {
         assertThat(valueOn(2)).isEqualTo("new");
     }
 
-    /** The majority of the earlier life says nothing about a life that an operator has begun on fewer nodes. */
+    /**
+     * The majority of the earlier life says nothing about a life that an operator has begun on fewer nodes. In seed 1,
+     * the last round of the first start is opened with an identity that is not settled yet.
+     */
     @SimulatedTest(nodes = 5, seeds = 2)
     void shouldNotOverruleAForcedRecoveryOnOtherNodes(final SimulatedCluster simulated) {
         List.of(4, 5).forEach(simulated::host);

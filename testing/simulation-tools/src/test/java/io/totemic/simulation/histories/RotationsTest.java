@@ -10,9 +10,12 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +26,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * What calls cost in hops of the token, three to a rotation, on links so slow that nothing else counts. Each is made at
- * many moments of a rotation: at best the token is just arriving, at worst it has just left.
+ * What calls cost without a sequencer, in hops of the token, three to a rotation, on links so slow that nothing else
+ * counts. Each is made at many moments of a rotation: at best the token is just arriving, at worst it has just left.
  */
 final class RotationsTest {
 
@@ -73,6 +76,10 @@ final class RotationsTest {
     }
 
     private void start(final SimulatedCluster simulated) {
+        simulated
+                .all()
+                .forEach(node -> simulated.act(new Action.Build(
+                        node, Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.SEQUENCER.number())))));
         cluster = simulated.start().awaitOneRing();
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(HOP.toNanos(), 0))
                 .runFor(A_WHILE);

@@ -128,6 +128,9 @@ class SickNodeTest {
     void shouldBlameTheSenderWhoseDataIsLostAlsoWithoutSilence(final SimulatedCluster given) {
         start(given, 1, 3);
         cluster.act(new Action.Degrade(nodes(2), nodes(1, 3), List.of(FrameStream.DATA), LOST));
+        // Its replica only forwards to the sequencer, and needs no data stream for that.
+        cluster.act(new Action.Send(NodeId.of(2), 1, 100));
+
         expectKeptOut(2, Symptom.DATA_LOST, Duration.ofSeconds(12));
     }
 
