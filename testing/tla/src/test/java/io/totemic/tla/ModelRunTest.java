@@ -72,7 +72,7 @@ class ModelRunTest {
      */
     @Test
     void shouldPlantAFaultForEachInvariant() throws IOException {
-        for (final String module : List.of("Membership", "Ordering", "Lease")) {
+        for (final String module : List.of("Membership", "Ordering", "Lease", "Majority")) {
             final List<String> violated = ModelRun.allOf(MODELS).stream()
                     .filter(run -> run.module().equals(module))
                     .map(ModelRun::violated)
