@@ -7,6 +7,7 @@ package io.totemic.benchmarks;
 import io.totemic.benchmarks.compare.GroupSections;
 import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.benchmarks.maps.MapSections;
+import io.totemic.benchmarks.turns.Network;
 import io.totemic.benchmarks.turns.Samples;
 import io.totemic.benchmarks.turns.Section;
 import io.totemic.benchmarks.turns.Timing;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,6 +42,9 @@ final class AllCommand extends Scenario {
         DURABLE,
         DELAYED_CLIENTS,
         DELAYED_MAPS,
+        DELAYED_DURABLE,
+        FIVE_NODES,
+        SEVEN_NODES,
         LARGE_MAP
     }
 
@@ -83,7 +88,7 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
             description = "Most seconds of load before a turn, while JVMs compile; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
-    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build for the section EMBEDDED.")
+    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build for CLIENTS and EMBEDDED.")
     private String commit;
 
     @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
@@ -117,16 +122,19 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
         final Timing timing = new Timing(warmUpS, seconds);
         final RingOptions options = RingOptions.of("--keep=" + isKept);
         final GroupSections groups = new GroupSections(timing, report(), options);
-        final MapSections maps = new MapSections(timing, report(), options);
+        final IntFunction<MapSections> maps = nodes -> new MapSections(timing, report(), options, nodes);
         switch (part) {
             case OUTAGES ->
                 runCommand(part, Commands.java(BenchProgram.MAIN_CLASS, "outages", "--table=" + file(part, ".md")));
-            case CLIENTS -> plot(compare(part, groups.clients()));
+            case CLIENTS -> plot(compare(part, groups.clients(baseline())));
             case EMBEDDED -> compare(part, groups.embedded(baseline()));
-            case MAPS -> compare(part, maps.inMemory());
-            case DURABLE -> compare(part, maps.durable());
+            case MAPS -> compare(part, maps.apply(3).inMemory());
+            case DURABLE -> compare(part, maps.apply(3).durable(Network.DIRECT));
             case DELAYED_CLIENTS -> compare(part, groups.delayedClients());
-            case DELAYED_MAPS -> compare(part, maps.delayed());
+            case DELAYED_MAPS -> compare(part, maps.apply(3).writesOver(Network.DELAYED));
+            case DELAYED_DURABLE -> compare(part, maps.apply(3).durable(Network.DELAYED));
+            case FIVE_NODES -> compare(part, maps.apply(5).writesOver(Network.DIRECT));
+            case SEVEN_NODES -> compare(part, maps.apply(7).writesOver(Network.DIRECT));
             case LARGE_MAP ->
                 runCommand(
                         part,

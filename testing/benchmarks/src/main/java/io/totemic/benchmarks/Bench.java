@@ -12,6 +12,7 @@ import io.totemic.benchmarks.compare.LatencyCommand;
 import io.totemic.benchmarks.compare.member.JGroupsMemberCommand;
 import io.totemic.benchmarks.compare.member.TotemicMemberCommand;
 import io.totemic.benchmarks.maps.CompareMapsCommand;
+import io.totemic.benchmarks.maps.MapRestartCommand;
 import io.totemic.benchmarks.maps.RaftMapCommand;
 import io.totemic.benchmarks.maps.TotemicMapCommand;
 import io.totemic.benchmarks.micro.CipherCommand;
@@ -54,6 +55,7 @@ public final class Bench implements CommandProvider {
                         new LatencyCommand(),
                         new LocksCommand(),
                         new MapCommand(),
+                        new MapRestartCommand(),
                         new MessagingCommand(),
                         new MicroCommand(),
                         new CipherCommand(),

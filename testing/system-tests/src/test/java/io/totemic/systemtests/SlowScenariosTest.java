@@ -68,7 +68,7 @@ final class SlowScenariosTest {
                 "roles --from 7ff25a75",
                 "networks --seconds 20",
                 "one-way",
-                "outages --columns SILENCE,DEFAULTS --repeats 3 --faults KILL,CABLE,FREEZE,PAUSE,LINK",
+                "outages --columns SILENCE,DEFAULTS --repeats 3 --faults KILL,CABLE,SEQUENCER_CABLE,FREEZE,PAUSE,LINK",
                 "people",
                 "spare-link",
                 "steady --idle 0.5 --saturated 0.5 --transfers 0.5",

@@ -108,6 +108,12 @@ public final class CorosyncNodes extends Cluster {
         return this;
     }
 
+    /** The same with the build of Totemic in that directory. */
+    CorosyncNodes servedBy(final Path home) {
+        daemon = List.of(home.resolve("totemic").toString(), "node", "--config", "/etc/corosync/corosync.conf");
+        return this;
+    }
+
     private Path own(final int node) {
         return directory().resolve("node-" + node);
     }

@@ -26,6 +26,7 @@ final class GroupEntrant implements Entrant {
     static final Setting SETTING = new Setting(true, Setting.ETHERNET_MTU_BYTES, LabOptions.NODES);
     static final String IDLE_PERCENT = "idle, % of a core";
     static final String RESIDENT_MIB = "resident MiB";
+    static final String PSS_MIB = "Pss MiB";
     static final String START_S = "start, s";
 
     /** Longer than a case, since processor time is counted in ticks of 10 ms. */
@@ -94,7 +95,7 @@ final class GroupEntrant implements Entrant {
     }
 
     private void start() throws IOException, InterruptedException {
-        final Namespaces hosts = plan.network.open(name, plan.setting.mtuBytes());
+        final Namespaces hosts = plan.network.open(name, plan.setting.nodes(), plan.setting.mtuBytes());
         final Cluster cluster = nodes.apply(hosts);
         final long beganNs = System.nanoTime();
         ring = new RingUnderTest(kind, plan.setting, hosts, cluster);
@@ -162,6 +163,8 @@ final class GroupEntrant implements Entrant {
                 RESIDENT_MIB,
                 Median.of(ring.daemons(), pid -> ProcessFigures.mebibytes(pid, "VmRSS"))
                         .middle());
+        figures.accept(
+                PSS_MIB, Median.of(ring.daemons(), ProcessFigures::pssMebibytes).middle());
     }
 
     @Override

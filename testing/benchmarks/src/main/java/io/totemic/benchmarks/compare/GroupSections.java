@@ -41,14 +41,21 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
         return new MeasuredCase(MeasuredCase.Kind.THROUGHPUT, bytes, LabOptions.NODES);
     }
 
-    /** The same C program on Totemic and on Corosync. */
-    public Section clients() {
+    /** The same C program on Totemic and on Corosync; also on the build in {@code baseline}, if there is one. */
+    public Section clients(final Optional<Path> baseline) {
         final List<MeasuredCase> cases = new ArrayList<>(List.of(SMALL, MEDIUM, LARGE, SINGLE));
         cases.addAll(PACED);
-        return new Section(
-                daemons(new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, true, timing, report)),
-                samples -> allRows(new RivalTable().of(samples, TOTEMIC, COROSYNC))
-                        .cost("start of three nodes, s", GroupEntrant.START_S));
+        final GroupEntrant.Plan plan =
+                new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, true, timing, report);
+        final List<Entrant> entrants = new ArrayList<>(daemons(plan));
+        baseline.ifPresent(home ->
+                entrants.add(new GroupEntrant(BASELINE, Contender.TOTEMIC_CPG, plan, hosts -> corosync(hosts, List.of())
+                        .servedBy(home))));
+        return new Section(entrants, samples -> {
+            final RivalTable table = allRows(new RivalTable().of(samples, TOTEMIC, COROSYNC))
+                    .cost("start of three nodes, s", GroupEntrant.START_S);
+            return baseline.isEmpty() ? table : allRows(table.of(samples, TOTEMIC, List.of(BASELINE)));
+        });
     }
 
     /** The same over slow links. */
@@ -144,6 +151,7 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
     private static RivalTable allRows(final RivalTable table) {
         return messageRows(table)
                 .cost("an idle node, % of a core", GroupEntrant.IDLE_PERCENT)
-                .cost("its resident memory after the load, MiB", GroupEntrant.RESIDENT_MIB);
+                .cost("its resident memory after the load, MiB", GroupEntrant.RESIDENT_MIB)
+                .cost("the same as Pss", GroupEntrant.PSS_MIB);
     }
 }

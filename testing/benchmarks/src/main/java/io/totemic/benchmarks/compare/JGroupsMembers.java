@@ -6,6 +6,7 @@ package io.totemic.benchmarks.compare;
 
 import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.systemtests.harness.Cluster;
+import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class JGroupsMembers extends Cluster {
     @Override
     public NodeProcess startNode(final int node) {
         final List<String> command = new ArrayList<>(hosts.in(node));
+        command.add(Commands.OWN_SCHEDULING_GROUP);
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(JVM_FLAGS);
         command.add("-Djava.net.preferIPv4Stack=true");

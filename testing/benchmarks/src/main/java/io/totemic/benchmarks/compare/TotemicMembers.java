@@ -53,6 +53,6 @@ final class TotemicMembers extends Ring {
 
     @Override
     public NodeProcess startNode(final int node) {
-        return startMember(node, List.of(), program, List.of("--listener", listener));
+        return startMember(node, List.of(Commands.OWN_SCHEDULING_GROUP), program, List.of("--listener", listener));
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** The turns of the maps in {@code bench all}, with loads of the caller's choice. */
 @Command(
         name = "compare-maps",
-        description = "A replicated map on three processes beside jgroups-raft: writes and linearizable reads of 1 to"
+        description = "A replicated map on several processes beside jgroups-raft: writes and linearizable reads of 1 to"
                 + " 64 clients.")
 public final class CompareMapsCommand extends Scenario {
 
@@ -78,6 +78,16 @@ public final class CompareMapsCommand extends Scenario {
             description = "UDP and TCP port of all nodes; by default ${DEFAULT-VALUE}.")
     private int port;
 
+    @Option(names = "--nodes", defaultValue = "3", description = "Of each system; by default ${DEFAULT-VALUE}.")
+    private int nodes;
+
+    @Option(
+            names = "--totemic",
+            split = ",",
+            paramLabel = "OPTION",
+            description = "Of its map: direct, leased or majority.")
+    private List<String> mapOptions = List.of();
+
     @Option(names = "--durable", description = "Both answer a write when a majority has synced it to disk.")
     private boolean isDurable;
 
@@ -86,7 +96,7 @@ public final class CompareMapsCommand extends Scenario {
 
     @Override
     protected String title() {
-        return "Maps: 3 processes each, " + Registers.KEYS + " keys with values of " + Registers.VALUE_BYTES
+        return "Maps: " + nodes + " processes each, " + Registers.KEYS + " keys with values of " + Registers.VALUE_BYTES
                 + " bytes, " + (isDurable ? "on disk" : "in memory");
     }
 
@@ -97,18 +107,28 @@ public final class CompareMapsCommand extends Scenario {
                 clients.stream().allMatch(count -> count >= 1 && count <= Registers.KEYS),
                 "--clients is " + clients + ", each must be 1.." + Registers.KEYS);
         ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
+        ScenarioFailure.unless(nodes > 1, "--nodes must be at least 2");
         final List<Load> loads = new ArrayList<>();
         for (final Workload workload : workloads) {
             for (final Load.Placement placement : placements) {
                 clients.forEach(count -> loads.add(new Load(workload, placement, count)));
             }
         }
-        final var plan = new MapEntrant.Plan(Optional.empty(), loads, new Timing(warmUpS, seconds), report());
-        final List<String> arguments = List.of("--port=" + port, "--durable=" + isDurable);
+        final var plan = new MapEntrant.Plan(Optional.empty(), nodes, loads, new Timing(warmUpS, seconds), report());
+
         final List<MapEntrant> entrants = systems.stream()
-                .map(system -> new MapEntrant(system, plan, hosts -> new MapCluster(hosts, system, arguments, isKept)))
+                .map(system -> new MapEntrant(
+                        system, plan, hosts -> new MapCluster(hosts, nodes, system, argumentsOf(system), isKept)))
                 .toList();
         print(loads, Samples.take(entrants, rounds, Writer.nullWriter(), report()));
+    }
+
+    private List<String> argumentsOf(final String system) {
+        final List<String> arguments = new ArrayList<>(List.of("--port=" + port, "--durable=" + isDurable));
+        if (system.equals("totemic")) {
+            mapOptions.forEach(option -> arguments.add("--" + option));
+        }
+        return arguments;
     }
 
     private void print(final List<Load> loads, final Samples samples) {

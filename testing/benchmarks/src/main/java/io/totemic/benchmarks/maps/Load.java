@@ -20,10 +20,9 @@ record Load(Workload workload, Placement placement, int clients) {
     }
 
     /** The numbers of the clients on a node. */
-    List<Integer> clientsOn(final int node, final int leader) {
+    List<Integer> clientsOn(final int node, final int leader, final int nodes) {
         return IntStream.range(0, clients)
-                .filter(client ->
-                        node == (placement == Placement.LEADER ? leader : (leader + client) % MapCluster.NODES + 1))
+                .filter(client -> node == (placement == Placement.LEADER ? leader : (leader + client) % nodes + 1))
                 .boxed()
                 .toList();
     }

@@ -6,6 +6,7 @@ package io.totemic.benchmarks.maps;
 
 import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.systemtests.harness.Cluster;
+import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -17,10 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
-/** Three processes of one system, each with a replica of the map and with {@link MapClients}. */
+/** The processes of one system, each with a replica of the map and with {@link MapClients}. */
 final class MapCluster extends Cluster {
-
-    static final int NODES = 3;
 
     /** The same for both systems, which are libraries in the JVM of an application. */
     private static final List<String> JVM_FLAGS = List.of(
@@ -38,15 +37,22 @@ final class MapCluster extends Cluster {
     record Measured(double perSecond, Histogram latencies) {}
 
     private final Hosts hosts;
+    private final int size;
     private final String system;
     private final List<String> arguments;
     private long calls;
     private long wrong;
 
     /** Of {@code totemic} or {@code raft}, with further {@link MemberOptions}. */
-    MapCluster(final Hosts hosts, final String system, final List<String> arguments, final boolean isKept) {
+    MapCluster(
+            final Hosts hosts,
+            final int size,
+            final String system,
+            final List<String> arguments,
+            final boolean isKept) {
         super(isKept, LIMIT_S);
         this.hosts = hosts;
+        this.size = size;
         this.system = system;
         this.arguments = arguments;
     }
@@ -58,11 +64,12 @@ final class MapCluster extends Cluster {
     @Override
     public NodeProcess startNode(final int node) {
         final List<String> command = new ArrayList<>(hosts.in(node));
+        command.add(Commands.OWN_SCHEDULING_GROUP);
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(JVM_FLAGS);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), BenchProgram.MAIN_CLASS));
         command.addAll(List.of("compare-maps-" + system, "--node-id=" + node, "--directory=" + directory()));
-        command.add("--addresses=" + nodes(NODES).stream().map(hosts::address).collect(Collectors.joining(",")));
+        command.add("--addresses=" + nodes(size).stream().map(hosts::address).collect(Collectors.joining(",")));
         command.addAll(arguments);
         return start(node, command);
     }
@@ -71,10 +78,18 @@ final class MapCluster extends Cluster {
     void form() throws InterruptedException {
         // Members of JGroups that start at once may form two clusters, which merge only after half a minute.
         startNode(1).await("STARTED", 0, LIMIT_S);
-        nodes(NODES).stream().skip(1).forEach(this::startNode);
+        nodes(size).stream().skip(1).forEach(this::startNode);
         for (final NodeProcess member : processes()) {
             member.await("READY", 0, LIMIT_S);
         }
+        awaitService();
+    }
+
+    /** Kills the last node, starts it again, and waits until it serves. The other nodes write meanwhile. */
+    void restartLast(final Load load) throws InterruptedException {
+        kill(size);
+        measure(load, TimeUnit.SECONDS.toMillis(1));
+        startNode(size).await("READY", 0, LIMIT_S);
         awaitService();
     }
 
@@ -91,7 +106,7 @@ final class MapCluster extends Cluster {
         for (final NodeProcess member : processes()) {
             member.forget();
             member.send("RUN " + load.workload() + " " + durationMs + " " + load.clients()
-                    + load.clientsOn(member.node(), leader).stream()
+                    + load.clientsOn(member.node(), leader, size).stream()
                             .map(client -> " " + client)
                             .collect(Collectors.joining()));
         }

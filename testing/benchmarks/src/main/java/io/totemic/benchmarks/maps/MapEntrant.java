@@ -17,18 +17,18 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** A map on three JVMs, which are frozen between their turns. */
+/** A map on several JVMs, which are frozen between their turns. */
 final class MapEntrant implements Entrant {
     static final String P50_US = ", p50 us";
     static final String P99_US = ", p99 us";
 
     /** A client for each key, so that all keys have a value. */
-    private static final Load FILL = new Load(Workload.WRITE, Load.Placement.LEADER, Registers.KEYS);
+    static final Load FILL = new Load(Workload.WRITE, Load.Placement.LEADER, Registers.KEYS);
 
     private static final int MTU_BYTES = 1500;
 
     /** What an entrant does. Without a network it runs on the loopback interface, and needs no root. */
-    record Plan(Optional<Network> network, List<Load> loads, Timing timing, Report report) {}
+    record Plan(Optional<Network> network, int nodes, List<Load> loads, Timing timing, Report report) {}
 
     private final String name;
     private final Plan plan;
@@ -49,7 +49,7 @@ final class MapEntrant implements Entrant {
 
     @Override
     public void prepare() throws IOException, InterruptedException {
-        hosts = plan.network.isPresent() ? plan.network.get().open(name, MTU_BYTES) : Hosts.LOOPBACK;
+        hosts = plan.network.isPresent() ? plan.network.get().open(name, plan.nodes, MTU_BYTES) : Hosts.LOOPBACK;
         cluster = nodes.apply(hosts);
         cluster.form();
         measure(FILL);

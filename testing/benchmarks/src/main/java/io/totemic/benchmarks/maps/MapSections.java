@@ -21,8 +21,9 @@ import org.jgroups.protocols.UDP;
 import org.jgroups.protocols.raft.RAFT;
 
 /** The sections of {@code bench all} that call a replicated map. */
-public record MapSections(Timing timing, Report report, RingOptions options) {
+public record MapSections(Timing timing, Report report, RingOptions options, int nodes) {
     private static final String TOTEMIC = "Totemic, direct callbacks";
+    private static final String MAJORITY = "Totemic, confirmed by a majority";
     private static final String LEASED = "Totemic, leased reads";
     private static final String TCP = "Raft, TCP";
     private static final String UDP = "Raft, UDP";
@@ -44,9 +45,10 @@ public record MapSections(Timing timing, Report report, RingOptions options) {
                 List.of(
                         entrant(TOTEMIC, plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES, READS), false),
                         entrant(TCP, raft, false),
+                        entrant(MAJORITY, plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES), false),
                         entrant(LEASED, plan(Network.DIRECT, WRITES, MIXED, READS), false),
                         entrant(UDP, raft, false)),
-                samples -> writes(samples, "writes")
+                samples -> writesInMemory(samples)
                         .rate("linearizable reads", READS.toString())
                         .of(samples, LEASED, RAFT)
                         .rate("leased reads, against linearizable ones", READS.toString())
@@ -59,34 +61,36 @@ public record MapSections(Timing timing, Report report, RingOptions options) {
     }
 
     /** Writes that are answered when a majority has synced them. */
-    public Section durable() {
-        return writesOnly(Network.DIRECT, true, "durable writes");
-    }
-
-    /** Writes in memory over slow links. */
-    public Section delayed() {
-        return writesOnly(Network.DELAYED, false, "map writes");
-    }
-
-    private Section writesOnly(final Network network, final boolean isDurable, final String label) {
-        final MapEntrant.Plan plan = plan(network, WRITES, LEADER_WRITES, SINGLE_WRITES);
+    public Section durable(final Network network) {
         return new Section(
-                Stream.of(TOTEMIC, TCP, UDP)
-                        .map(name -> entrant(name, plan, isDurable))
-                        .toList(),
-                samples -> writes(samples, label));
+                entrants(plan(network, WRITES, LEADER_WRITES, SINGLE_WRITES), true, TOTEMIC, TCP, UDP),
+                samples -> writes(new RivalTable().of(samples, TOTEMIC, RAFT), "durable writes"));
     }
 
-    private static RivalTable writes(final Samples samples, final String label) {
-        return new RivalTable()
-                .of(samples, TOTEMIC, RAFT)
-                .rate(label + ", 64 clients spread", WRITES.toString())
+    /** Only the writes of a map in memory. */
+    public Section writesOver(final Network network) {
+        return new Section(
+                entrants(plan(network, WRITES, LEADER_WRITES, SINGLE_WRITES), false, TOTEMIC, TCP, MAJORITY, UDP),
+                MapSections::writesInMemory);
+    }
+
+    private List<Entrant> entrants(final MapEntrant.Plan plan, final boolean isDurable, final String... names) {
+        return Stream.of(names).map(name -> entrant(name, plan, isDurable)).toList();
+    }
+
+    private static RivalTable writesInMemory(final Samples samples) {
+        final RivalTable table = writes(new RivalTable().of(samples, MAJORITY, RAFT), "writes to a majority");
+        return writes(table.of(samples, TOTEMIC, RAFT), "writes to all");
+    }
+
+    private static RivalTable writes(final RivalTable table, final String label) {
+        return table.rate(label + ", 64 clients spread", WRITES.toString())
                 .rate("the same, all on the leader", LEADER_WRITES.toString())
                 .rate("the same, one client on a follower", SINGLE_WRITES.toString());
     }
 
     private MapEntrant.Plan plan(final Network network, final Load... loads) {
-        return new MapEntrant.Plan(Optional.of(network), List.of(loads), timing, report);
+        return new MapEntrant.Plan(Optional.of(network), nodes, List.of(loads), timing, report);
     }
 
     private Entrant entrant(final String name, final MapEntrant.Plan plan, final boolean isDurable) {
@@ -95,8 +99,13 @@ public record MapSections(Timing timing, Report report, RingOptions options) {
         arguments.addAll(
                 isRaft
                         ? List.of("--udp=" + name.equals(UDP))
-                        : List.of("--leased=" + name.equals(LEASED), "--direct=" + name.equals(TOTEMIC)));
+                        : List.of(
+                                "--leased=" + name.equals(LEASED),
+                                "--direct=" + !name.equals(LEASED),
+                                "--majority=" + name.equals(MAJORITY)));
         return new MapEntrant(
-                name, plan, hosts -> new MapCluster(hosts, isRaft ? "raft" : "totemic", arguments, options.isKept()));
+                name,
+                plan,
+                hosts -> new MapCluster(hosts, nodes, isRaft ? "raft" : "totemic", arguments, options.isKept()));
     }
 }

@@ -56,7 +56,7 @@ public final class RaftMapCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        final List<Integer> nodes = Cluster.nodes(MapCluster.NODES);
+        final List<Integer> nodes = Cluster.nodes(options.addresses.size());
         final TP transport = isUdp ? new UDP() : new TCP().tcpNodelay(true);
         transport
                 .setBindAddress(address(options.node).getAddress())

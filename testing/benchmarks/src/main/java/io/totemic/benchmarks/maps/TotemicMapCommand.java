@@ -30,6 +30,9 @@ public final class TotemicMapCommand implements Callable<Integer> {
     @Option(names = "--direct", description = "With callbacks on the thread of the map.")
     private boolean isDirect;
 
+    @Option(names = "--majority", description = "With confirmation by a majority.")
+    private boolean isByMajority;
+
     @Override
     public Integer call() throws Exception {
         final ActorSystem<Void> system =
@@ -38,7 +41,8 @@ public final class TotemicMapCommand implements Callable<Integer> {
         Child.report("STARTED");
         final MapSettings<String, byte[]> usual = MapSettings.of(String.class, byte[].class);
         final MapSettings<String, byte[]> plain = isDirect ? usual.withDirectCallbacks() : usual;
-        final MapSettings<String, byte[]> settings = isLeased ? plain.withLeasedReads() : plain;
+        final MapSettings<String, byte[]> settings =
+                isLeased ? plain.withLeasedReads() : isByMajority ? plain.withMajorityConfirmation() : plain;
         final ReplicatedMap<String, byte[]> map =
                 ReplicatedMap.open(Totemic.get(system), "measured", options.isDurable ? settings.durable() : settings);
 
@@ -58,7 +62,7 @@ public final class TotemicMapCommand implements Callable<Integer> {
                 return map.local().get(key).map(Entry::value).orElseGet(() -> new byte[0]);
             }
         };
-        // A ring has no leader. Its representative gets the clients that the leader of Raft gets.
+        // Node 1 gets the clients that the leader of Raft gets, and so becomes the sequencer.
         new MapClients(measured, options.registers()).obey(() -> options.node == 1);
         return 0;
     }

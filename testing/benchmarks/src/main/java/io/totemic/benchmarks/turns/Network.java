@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The links between the three hosts of an entrant. */
+/** The links between the hosts of an entrant. */
 public enum Network {
     /** A bridge of the kernel, which passes up to 64 KB of segments as one packet. */
     DIRECT,
@@ -20,12 +20,12 @@ public enum Network {
     /** Each packet takes 1 ms, and travels by itself. */
     DELAYED;
 
-    private static final int NODES = 3;
     private static final String DELAY_MICROS = "1000";
 
     /** New hosts for the entrant of this name. */
-    public Namespaces open(final String name, final int mtuBytes) throws IOException, InterruptedException {
-        final Namespaces hosts = new Namespaces("turns-" + name.replaceAll("\\W+", "-"), NODES, mtuBytes);
+    public Namespaces open(final String name, final int nodes, final int mtuBytes)
+            throws IOException, InterruptedException {
+        final Namespaces hosts = new Namespaces("turns-" + name.replaceAll("\\W+", "-"), nodes, mtuBytes);
         if (this == DELAYED) {
             final Path directory = Files.createTempDirectory("totemic-switch-");
             try {

@@ -17,12 +17,13 @@ chmod 1777 /dev/shm
 cp "$directory/corosync.conf" "$directory/authkey" /etc/corosync/
 chmod 400 /etc/corosync/authkey
 ulimit -c 0
-setpriv --pdeathsig KILL "$@" >&2 </dev/null &
+# Linux schedules each session as a group, as it does each service of systemd.
+setsid setpriv --pdeathsig KILL "$@" >&2 </dev/null &
 daemon=$!
 echo "@bench PID $daemon"
 # Standard input goes to the client alone. A background job would lose it, so it is kept as another descriptor.
 exec 3<&0
-setpriv --pdeathsig KILL "$member" <&3 3<&- &
+setsid setpriv --pdeathsig KILL "$member" <&3 3<&- &
 client=$!
 trap 'kill -TERM "$client" "$daemon" 2>/dev/null' TERM INT
 wait "$client" || true

@@ -29,7 +29,8 @@ public final class KeeperRing extends Ring {
     public NodeProcess startNode(final int node) {
         return startMember(
                 node,
-                List.of(),
+                // In one group with hundreds of client threads, a full collection can take longer than the silence.
+                List.of(Commands.OWN_SCHEDULING_GROUP),
                 Commands.totemic("node"),
                 List.of(
                         "--https=" + address(options(), node),

@@ -19,6 +19,9 @@ public final class Commands {
     /** What a command ended with, and all that it printed. */
     public record Output(int status, String text) {}
 
+    /** Stands before a command, so that Linux schedules its threads as one group, as it does a service of systemd. */
+    public static final String OWN_SCHEDULING_GROUP = "setsid";
+
     private static final long LIMIT_S = 180;
 
     private Commands() {}

@@ -57,8 +57,16 @@ public record ProcessFigures(long cpuTicks, long atNs) {
 
     /** A line of {@code /proc/PID/status} such as VmRSS, in MiB. */
     public static long mebibytes(final long pid, final String name) {
-        return Arrays.stream(
-                        read(Path.of("/proc", String.valueOf(pid), "status")).split("\n"))
+        return mebibytes(pid, "status", name);
+    }
+
+    /** The resident memory of a process in MiB, with each shared page divided among its users. */
+    public static long pssMebibytes(final long pid) {
+        return mebibytes(pid, "smaps_rollup", "Pss");
+    }
+
+    private static long mebibytes(final long pid, final String file, final String name) {
+        return Arrays.stream(read(Path.of("/proc", String.valueOf(pid), file)).split("\n"))
                 .filter(line -> line.startsWith(name + ":"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) / 1024)
                 .findFirst()

@@ -8,6 +8,7 @@ package io.totemic.systemtests.outages;
 enum Fault {
     KILL("process killed"),
     CABLE("cable cut"),
+    SEQUENCER_CABLE("cable of the sequencer cut"),
     FREEZE("frozen"),
     PAUSE("paused for 2 s"),
     LINK("link between the two others broken"),
@@ -28,7 +29,7 @@ enum Fault {
 
     /** Whether the victim is certain to lose its locks. */
     boolean movesLocks() {
-        return this == KILL || this == CABLE || this == FREEZE;
+        return this == KILL || this == CABLE || this == SEQUENCER_CABLE || this == FREEZE;
     }
 
     /** Whether the victim still runs and answers. Such a fault lasts for a fixed time, with or without service. */

@@ -38,6 +38,7 @@ public final class OutagesScenario extends Scenario {
     private static final double LOCK_WITH_SILENCE_S = 2.2;
     private static final double LOCK_S = 9;
     private static final double GAP_WITH_SILENCE_S = 1.0;
+    private static final double FOLLOWER_GAP_WITH_SILENCE_S = 0.15;
     private static final double LINK_GAP_WITH_SILENCE_S = 1.5;
     private static final double SICK_GAP_WITH_SILENCE_S = 3.0;
 
@@ -69,7 +70,7 @@ public final class OutagesScenario extends Scenario {
     @Option(
             names = "--faults",
             split = ",",
-            defaultValue = "KILL,CABLE,FREEZE,PAUSE,LINK,LATE_LINK,LOST_DATA,HUNG_DISK,FULL_DISK",
+            defaultValue = "KILL,CABLE,SEQUENCER_CABLE,FREEZE,PAUSE,LINK,LATE_LINK,LOST_DATA,HUNG_DISK,FULL_DISK",
             description = "By default ${DEFAULT-VALUE}.")
     private List<Fault> faults;
 
@@ -260,8 +261,13 @@ public final class OutagesScenario extends Scenario {
             return;
         }
         final double gapS = median(gaps(Column.SILENCE, fault));
-        final double limitS = fault == Fault.LINK ? LINK_GAP_WITH_SILENCE_S : GAP_WITH_SILENCE_S;
-        report().claim(gapS <= limitS, "SILENCE, %s: the median is at most %.1f s: %.3f", fault, limitS, gapS);
+        final double limitS =
+                switch (fault) {
+                    case LINK -> LINK_GAP_WITH_SILENCE_S;
+                    case CABLE -> FOLLOWER_GAP_WITH_SILENCE_S;
+                    default -> GAP_WITH_SILENCE_S;
+                };
+        report().claim(gapS <= limitS, "SILENCE, %s: the median is at most %.2f s: %.3f", fault, limitS, gapS);
         if (columns.contains(Column.ETCD) && fault.movesLocks()) {
             report().claim(gapS <= median(gaps(Column.ETCD, fault)), "SILENCE, %s: no longer than etcd", fault);
         }

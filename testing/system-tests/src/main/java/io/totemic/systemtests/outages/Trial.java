@@ -19,6 +19,9 @@ final class Trial {
     /** A sickness lasts so long: longer than an exclusion takes at the default timeouts. */
     static final long SICKNESS_MS = 15_000;
 
+    /** Longer than a sequencer takes to resign. */
+    private static final long WRITING_ALONE_MS = 500;
+
     private static final Duration LATE_ONE_WAY = Duration.ofMillis(360);
 
     /** So many writes show that the service works. */
@@ -59,6 +62,7 @@ final class Trial {
         final ContestedLock lock = fault.movesLocks() && service instanceof TotemicService
                 ? ContestedLock.between(service.client(victim), service.client(observer))
                 : null;
+        placeSequencer();
         final int stopsBefore = singletonStops();
 
         final long beganNs = System.nanoTime();
@@ -102,6 +106,17 @@ final class Trial {
         } while (victim != service.victim(number));
     }
 
+    /** The node that writes alone becomes the sequencer, and stays it when others write too. */
+    private void placeSequencer() throws InterruptedException {
+        if (fault == Fault.SEQUENCER_CABLE) {
+            service.client(observer).send("WRITER OFF");
+            service.client(victim).send("WRITER ON");
+        }
+        Thread.sleep(WRITING_ALONE_MS);
+        service.client(observer).send("WRITER ON");
+        awaitWrites();
+    }
+
     private void setFault(final boolean isOn) throws IOException, InterruptedException {
         switch (fault) {
             case KILL -> {
@@ -111,7 +126,7 @@ final class Trial {
                     service.startNode(victim);
                 }
             }
-            case CABLE -> hosts.setCut(0, victim, Namespaces.Cut.CARRIER, isOn);
+            case CABLE, SEQUENCER_CABLE -> hosts.setCut(0, victim, Namespaces.Cut.CARRIER, isOn);
             case FREEZE, PAUSE -> service.process(victim).signal(isOn ? "STOP" : "CONT");
             case LINK -> hosts.setApart(victim, third, isOn);
             case LATE_LINK -> {
