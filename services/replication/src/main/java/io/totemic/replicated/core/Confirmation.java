@@ -20,6 +20,7 @@ public record Confirmation(boolean isByDisks, int mayLack) {
     /** Only replicas that have the state in force count, since the next round finds a request nowhere else. */
     static Confirmation of(final boolean isDurable, final ReplicaSet set, final NodeSet inForce) {
         final int spare = set.nodes().and(inForce).size() - (set.nodes().size() / 2 + 1);
-        return new Confirmation(isDurable, set.sets().size() == 1 ? Math.max(0, spare) : 0);
+        // Without nodes, witnesses are counted by votes, and need not include any of the disks.
+        return new Confirmation(isDurable && set.hasNodes(), set.sets().size() == 1 ? Math.max(0, spare) : 0);
     }
 }

@@ -37,10 +37,10 @@ import java.util.Optional;
  *
  * <b>Everything that is decided is decided by a place in the order of a ring</b>, whether it is delivered in the
  * regular configuration or in the transitional one that ends the ring, up to its first gap. So two replicas that come
- * from one ring can differ only in how far they got. What is safe and was delivered in the regular configuration has
- * been received by all others of the ring, which will get at least as far: only that is answered as done. What is
- * delivered in the transitional configuration is applied, since others may have answered it, and answered as unknown.
- * Answers from a durable state also wait for the disks ({@link Durability}).
+ * from one ring can differ only in how far they got. What was delivered in the regular configuration is answered as
+ * done: enough others have received it, and will get at least as far ({@link Confirmation}). What is delivered in the
+ * transitional configuration is applied, since others may have answered it, and answered as unknown. Answers from a
+ * durable state also wait for the disks ({@link Durability}).
  *
  * <p>Not thread-safe; called only by the actor of the replica. Source:
  * {@code docs/decisions/0016-replicated-state-machine.md}.
