@@ -55,6 +55,10 @@ public final class RekeyFiles {
 
     private String take(final String name) throws IOException {
         final Path file = directory.resolve(name);
+        if (!Files.exists(file)) {
+            // The usual case, for which an exception each second would be too expensive.
+            return null;
+        }
         try {
             final PosixFileAttributes found =
                     Files.readAttributes(file, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);

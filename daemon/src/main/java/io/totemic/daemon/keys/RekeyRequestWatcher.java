@@ -13,7 +13,11 @@ import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.core.KeyChange;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
@@ -37,6 +41,9 @@ public final class RekeyRequestWatcher implements AutoCloseable {
     private final KeySource source;
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("rekey-desk"));
+
+    /** The attributes that the key file had when the node last had its key; only for the executor's thread. */
+    private Optional<Map<String, Object>> knownFile = Optional.empty();
 
     /** Starts watching at once. */
     @SuppressWarnings("FutureReturnValueIgnored") // runs until close()
@@ -68,21 +75,36 @@ public final class RekeyRequestWatcher implements AutoCloseable {
      * it could not hear them again. So it accepts the key that is in the key file now.
      */
     private void loadKeyIfSeparated() {
+        final Optional<Map<String, Object>> file = source.path().flatMap(RekeyRequestWatcher::attributesOf);
+        if (file.isEmpty() || file.equals(knownFile)) {
+            // Asking for the status would wake three threads of an idle node.
+            return;
+        }
         final KeyStatus status = keys.status()
                 .toCompletableFuture()
                 .orTimeout(ANSWER_LIMIT_S, TimeUnit.SECONDS)
                 .join();
         final boolean isSeparated =
                 status.nodes().stream().anyMatch(node -> node.keys().isEmpty());
-        if (status.isEncrypted() && isSeparated && status.live().size() == 1) {
+        if (status.isEncrypted() && status.live().size() == 1) {
             try {
                 final ClusterKey key = source.load();
-                if (!status.live().contains(key.keyId())) {
+                if (status.live().contains(key.keyId())) {
+                    knownFile = file;
+                } else if (isSeparated) {
                     keys.load(key);
                 }
             } catch (final ConfigException unreadable) {
                 // It may be written at this moment. A reload reports what is wrong with it.
             }
+        }
+    }
+
+    private static Optional<Map<String, Object>> attributesOf(final Path file) {
+        try {
+            return Optional.of(Files.readAttributes(file, "lastModifiedTime,size,fileKey"));
+        } catch (final IOException missing) {
+            return Optional.empty();
         }
     }
 

@@ -19,17 +19,20 @@ import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import io.totemic.storage.StateDirectory;
 import io.totemic.totem.keys.core.KeyChange;
+import io.totemic.waits.Waits;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,11 +58,13 @@ class RekeyCommandTest {
     /** Gives prepared answers, and records the requests. */
     private static final class FakeKeys implements Keys {
         private final List<String> asked = new ArrayList<>();
+        private final AtomicInteger statusCalls = new AtomicInteger();
         private List<Integer> live = List.of(OLD, NEW);
         private KeyChange answer = new KeyChange.Made(new KeyState(1, NEW, 0), NodeSet.of(NodeId.of(2)));
 
         @Override
         public synchronized CompletionStage<KeyStatus> status() {
+            statusCalls.incrementAndGet();
             return CompletableFuture.completedFuture(new KeyStatus(
                     true,
                     new KeyState(1, NEW, 0),
@@ -151,6 +156,27 @@ class RekeyCommandTest {
             awaitUntil(() -> !keys.asked().isEmpty());
         }
         assertThat(keys.asked()).startsWith("load " + ClusterKey.idText(new ClusterKey(new byte[128]).keyId()));
+    }
+
+    @Test
+    void shouldLeaveTheNodeAloneUntilTheKeyFileChanges() throws Exception {
+        final Path file = directory.resolve("authkey");
+        Files.write(file, new byte[128]);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        keys.live = List.of(new ClusterKey(new byte[128]).keyId());
+        final byte[] next = new byte[128];
+        next[0] = 1;
+
+        try (RekeyRequestWatcher watcher = new RekeyRequestWatcher(
+                new RekeyFiles(StateDirectory.of(config, NodeId.of(1))),
+                keys,
+                config.protection().key())) {
+            assertThat(watcher).isNotNull();
+            Waits.within(Duration.ofMinutes(1)).during(Duration.ofSeconds(2)).until(() -> keys.statusCalls.get() == 1);
+            Files.write(file, next);
+            awaitUntil(() -> !keys.asked().isEmpty());
+        }
+        assertThat(keys.asked()).startsWith("load " + ClusterKey.idText(new ClusterKey(next).keyId()));
     }
 
     @Test
