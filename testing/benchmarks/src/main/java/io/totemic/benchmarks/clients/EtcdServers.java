@@ -6,6 +6,7 @@ package io.totemic.benchmarks.clients;
 
 import io.totemic.systemtests.clients.Credentials;
 import io.totemic.systemtests.harness.Cluster;
+import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ final class EtcdServers extends Cluster {
         return start(
                 node,
                 List.of(
+                        Commands.OWN_SCHEDULING_GROUP,
                         "setpriv",
                         "--pdeathsig=KILL",
                         program,
