@@ -15,6 +15,7 @@ import io.totemic.systemtests.harness.ScenarioFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
@@ -40,6 +41,8 @@ final class MapCluster extends Cluster {
     private final int size;
     private final String system;
     private final List<String> arguments;
+    private IntFunction<List<String>> launcher = node -> List.of();
+    private List<String> furtherFlags = List.of();
     private long calls;
     private long wrong;
 
@@ -57,6 +60,12 @@ final class MapCluster extends Cluster {
         this.arguments = arguments;
     }
 
+    /** Starts the JVM of each node through this command, and with further flags. */
+    void launchBy(final IntFunction<List<String>> command, final List<String> flags) {
+        launcher = command;
+        furtherFlags = flags;
+    }
+
     String system() {
         return system;
     }
@@ -65,8 +74,10 @@ final class MapCluster extends Cluster {
     public NodeProcess startNode(final int node) {
         final List<String> command = new ArrayList<>(hosts.in(node));
         command.add(Commands.OWN_SCHEDULING_GROUP);
+        command.addAll(launcher.apply(node));
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(JVM_FLAGS);
+        command.addAll(furtherFlags);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), BenchProgram.MAIN_CLASS));
         command.addAll(List.of("compare-maps-" + system, "--node-id=" + node, "--directory=" + directory()));
         command.add("--addresses=" + nodes(size).stream().map(hosts::address).collect(Collectors.joining(",")));

@@ -9,6 +9,7 @@ import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ProcessFigures;
 import io.totemic.systemtests.harness.Scenario;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -43,6 +44,12 @@ public final class MapRestartCommand extends Scenario {
             description = "UDP port of all nodes; by default ${DEFAULT-VALUE}.")
     private int port;
 
+    @Option(names = "--daemon-flags", description = "Give the nodes the daemon's flags for the JIT compilers.")
+    private boolean hasDaemonFlags;
+
+    @Option(names = "--own-core", description = "Run the restarted node on one core, and the others on another.")
+    private boolean hasOwnCore;
+
     @Override
     protected String title() {
         return "Writes to a map in the ten seconds after the restart of a node";
@@ -55,29 +62,44 @@ public final class MapRestartCommand extends Scenario {
                 .map("--"::concat)
                 .toList();
         try (MapCluster cluster = new MapCluster(Hosts.LOOPBACK, NODES, "totemic", arguments, false)) {
+            cluster.launchBy(this::pinning, hasDaemonFlags ? compilerFlags() : List.of());
             cluster.form();
             cluster.measure(MapEntrant.FILL, 1_000);
-            final List<Long> pids =
-                    cluster.processes().stream().map(NodeProcess::pid).toList();
-            WARM_UP.warmUp(pids, () -> cluster.measure(load, (long) (WARM_UP.seconds() * 1e3)));
-            final double steady = cluster.measure(load, MEASURED_MS).perSecond();
-            final List<Long> survivors = pids.subList(0, NODES - 1);
-            final long compiledNs =
-                    survivors.stream().mapToLong(ProcessFigures::compilingNs).sum();
-
+            final double before = warmRate(cluster, load);
+            final double compiledS = compilingS(cluster, 1) + compilingS(cluster, 2);
             cluster.restartLast(load);
             final double after = cluster.measure(load, MEASURED_MS).perSecond();
-
-            report().say("%.0f writes/s before, and %.0f after, which is %.0f %%", steady, after, 100 * after / steady);
             report().say(
                             "the other nodes have compiled for %.1f s, and the restarted one for %.1f s",
-                            (survivors.stream()
-                                                    .mapToLong(ProcessFigures::compilingNs)
-                                                    .sum()
-                                            - compiledNs)
-                                    / 1e9,
-                            ProcessFigures.compilingNs(cluster.process(NODES).pid()) / 1e9);
+                            compilingS(cluster, 1) + compilingS(cluster, 2) - compiledS, compilingS(cluster, NODES));
+            // A slow spell of the machine before the restart would flatter the result.
+            final double later = warmRate(cluster, load);
+            report().say(
+                            "%.0f writes/s before, %.0f after, and %.0f when warm again: %.0f %% of the steady rate",
+                            before, after, later, 100 * after / Math.max(before, later));
             cluster.claimLinearizable(report());
         }
+    }
+
+    private static double warmRate(final MapCluster cluster, final Load load) throws InterruptedException {
+        final List<Long> pids =
+                cluster.processes().stream().map(NodeProcess::pid).toList();
+        WARM_UP.warmUp(pids, () -> cluster.measure(load, (long) (WARM_UP.seconds() * 1e3)));
+        return cluster.measure(load, MEASURED_MS).perSecond();
+    }
+
+    private static double compilingS(final MapCluster cluster, final int node) {
+        return ProcessFigures.compilingNs(cluster.process(node).pid()) / 1e9;
+    }
+
+    private List<String> pinning(final int node) {
+        return hasOwnCore ? List.of("taskset", "--cpu-list", node == NODES ? "1" : "0") : List.of();
+    }
+
+    /** The launcher has given this JVM the flags of a daemon. */
+    private static List<String> compilerFlags() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(flag -> flag.matches("-XX:(Tier|Compile|Per(Method|Bytecode)).*"))
+                .toList();
     }
 }
