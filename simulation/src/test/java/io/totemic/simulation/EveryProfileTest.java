@@ -39,6 +39,17 @@ final class EveryProfileTest {
         }
     }
 
+    /** A ring heard only the occasional messages of a node outside, and tried to let it in long after it had settled. */
+    @Test
+    void shouldSettleAlthoughACallerIsHeardOnlyNowAndThen() {
+        try (Simulation simulation = new Simulation()) {
+            assertThat(simulation
+                            .run(FaultProfile.named("missing-links").scenario(750005480506L, 4, 20_000_000_000L))
+                            .violations())
+                    .isEmpty();
+        }
+    }
+
     /** The cluster shrank to one node, which restarted at once, while a removed node still had its lease. */
     @Test
     void shouldWaitForTheLeaseOfARemovedNodeAfterARestart() {

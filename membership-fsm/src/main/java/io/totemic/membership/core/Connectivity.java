@@ -201,7 +201,7 @@ final class Connectivity {
      * for them.
      */
     boolean isTooSoon(final NodeId caller, final NodeSet members, final long nowNs) {
-        final long callingNs = nowNs - peers.get(caller).callingSince(freshNs(), nowNs);
+        final long callingNs = peers.get(caller).called(freshNs(), intervalNs, nowNs);
         return callingNs < PATIENCE_INTERVALS * intervalNs && !isHeardByAll(caller, members, nowNs);
     }
 

@@ -31,6 +31,9 @@ final class Peer {
      */
     private static final long FORGIVEN_NS = 10_000_000_000L;
 
+    /** The calls of a node are forgotten if it has made none for this time. */
+    private static final long CALLS_FORGOTTEN_NS = 60_000_000_000L;
+
     private static final long NEVER = Long.MIN_VALUE;
 
     private final NodeId node;
@@ -45,7 +48,7 @@ final class Peer {
     private long holdNs;
     private boolean isReadmitted;
     private long ignoredFrames;
-    private long callingSinceNs = NEVER;
+    private long callingNs;
     private long calledNs = NEVER;
     private Join putOff;
     private long putOffNs = NEVER;
@@ -148,15 +151,16 @@ final class Peer {
     }
 
     /**
-     * Records a call of this peer from outside the ring. Returns since when it has been calling without a pause of
-     * {@code pauseNs}.
+     * Records a call of this peer from outside the ring, and returns for how long it has been calling. A pause of {@code pauseNs} or more counts as only {@code intervalNs}, but does not begin the count anew: a peer that is heard only through its messages may always have such pauses.
      */
-    long callingSince(final long pauseNs, final long nowNs) {
-        if (!isCalling(pauseNs, nowNs)) {
-            callingSinceNs = nowNs;
+    long called(final long pauseNs, final long intervalNs, final long nowNs) {
+        if (isCalling(pauseNs, nowNs)) {
+            callingNs += nowNs - calledNs;
+        } else {
+            callingNs = isCalling(CALLS_FORGOTTEN_NS, nowNs) ? callingNs + intervalNs : 0;
         }
         calledNs = nowNs;
-        return callingSinceNs;
+        return callingNs;
     }
 
     /** Whether this peer has called from outside the ring within the last {@code withinNs}. */
