@@ -157,9 +157,10 @@ public final class HealthCheck {
     public long onTime(final long nowNs, final Effects<HealthEffect> out) {
         final State next = stateAt(nowNs);
         if (next == State.QUIET) {
+            // The last beacons of other nodes still arrive. The next examination must not count silence from them.
+            peers.clear();
             if (state != State.QUIET) {
                 state = next;
-                peers.clear();
                 suspected = NodeSet.EMPTY;
                 sickNodes = List.of();
                 keepOut(new TreeMap<>(), out);

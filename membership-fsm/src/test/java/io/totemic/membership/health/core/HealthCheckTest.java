@@ -77,6 +77,22 @@ class HealthCheckTest {
     }
 
     @Test
+    void shouldNotCountSilenceFromTheLastBeaconOfAnEarlierExamination() {
+        begin("5>1234:ALL:150");
+        run(600);
+        checks.values().forEach(HealthCheck::onProgress);
+        run(5000);
+        assertThat(checks.values()).allMatch(check -> check.state() == HealthCheck.State.QUIET);
+
+        faults = "5>1234:ALL:lost";
+        checks.values().forEach(check -> check.onStalled(nowMs * MS));
+        run(1100);
+        assertThat(verdicts).as("before the deadline").isEmpty();
+        run(400);
+        assertThat(verdicts).containsExactly("5 SILENT");
+    }
+
+    @Test
     void shouldKeepACulpritOutUntilItHasBeenFitForTheDeadline() {
         keepFiveOut();
 
