@@ -72,7 +72,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                     return applied();
                 })
                 .onMessage(TrackerCommand.Originated.class, m -> {
-                    core.onOriginated(m.ringId(), m.frames(), effects);
+                    core.onOriginated(m.ringId(), m.frames(), time.nowNs(), effects);
                     return applied();
                 })
                 .onMessage(TrackerCommand.Numbered.class, m -> {

@@ -183,7 +183,10 @@ public final class RetransmitTracker {
 
     /** Frames that the holder of this node has numbered and sent: stored for retransmission and delivered here too. */
     public void onOriginated(
-            final RingId ringId, final List<RegularMessage> originated, final Effects<TrackerEffect> out) {
+            final RingId ringId,
+            final List<RegularMessage> originated,
+            final long nowNs,
+            final Effects<TrackerEffect> out) {
         final RingFrames frames = recovering != null && ringId.equals(recovering.ringId)
                 ? recovering
                 : installed != null && ringId.equals(installed.ringId) ? installed : null;
@@ -199,7 +202,7 @@ public final class RetransmitTracker {
             }
         }
         if (frames == installed) {
-            tokenDelays.onOriginated();
+            tokenDelays.onOriginated(nowNs);
             deliverInOrder(out);
         }
     }

@@ -91,9 +91,9 @@ final class TokenDelayWatch {
         }
     }
 
-    /** This node has numbered frames, in the visit of the last accepted token. */
-    void onOriginated() {
-        onFrame(self, lastTokenNs);
+    /** This node has numbered frames, perhaps after it has held the token for a long time. */
+    void onOriginated(final long nowNs) {
+        onFrame(self, nowNs);
     }
 
     /** How often this node has found the member before it slow. */

@@ -85,13 +85,25 @@ class TokenDelayWatchTest {
     }
 
     @Test
+    void shouldNotBlameTheOtherOfTwoForATokenThatWasHeldHere() {
+        watch.onRing(RING, nodes(1, 3));
+        for (int i = 0; i < 200; i++) {
+            rotate(1, 0, 1, 3);
+            nowNs += 20 * MILLISECOND;
+            watch.onOriginated(nowNs);
+        }
+
+        assertThat(effects).isEmpty();
+    }
+
+    @Test
     void shouldMeasureFromOwnFramesOnARingOfTwo() {
         watch.onRing(RING, nodes(1, 3));
         for (int i = 0; i < 200; i++) {
             final Effects<TrackerEffect> out = new Effects<>();
             watch.onToken(RING, nowNs, out);
             out.drainTo(effects::add);
-            watch.onOriginated();
+            watch.onOriginated(nowNs);
             nowNs += 8 * MILLISECOND;
         }
 

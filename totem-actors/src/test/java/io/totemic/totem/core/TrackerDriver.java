@@ -82,7 +82,7 @@ final class TrackerDriver {
     }
 
     List<String> originate(final RegularMessage... frames) {
-        tracker.onOriginated(frames[0].ringId(), List.of(frames), out);
+        tracker.onOriginated(frames[0].ringId(), List.of(frames), nowNs, out);
         return steps();
     }
 
