@@ -21,6 +21,7 @@ import io.totemic.totem.loop.Pause;
 public final class JournalProbe implements RingProbe {
 
     private final NodeJournal journal;
+    private final NodeId self;
 
     private NodeSet members = NodeSet.EMPTY;
 
@@ -29,9 +30,10 @@ public final class JournalProbe implements RingProbe {
 
     private Boolean isQuorate;
 
-    /** A probe that writes to {@code journal}. */
-    public JournalProbe(final NodeJournal journal) {
+    /** A probe of node {@code self} that writes to {@code journal}. */
+    public JournalProbe(final NodeJournal journal, final NodeId self) {
         this.journal = journal;
+        this.self = self;
     }
 
     @Override
@@ -110,7 +112,7 @@ public final class JournalProbe implements RingProbe {
 
     @Override
     public void delivered(final RegularMessage frame) {
-        journal.meter().delivered(frame);
+        journal.meter().delivered(frame, self);
     }
 
     @Override

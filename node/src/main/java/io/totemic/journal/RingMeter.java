@@ -7,6 +7,7 @@ package io.totemic.journal;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.OrfToken;
@@ -26,7 +27,7 @@ import java.util.function.LongSupplier;
 /**
  * Measures the ring as its node sees it: rotations of the token, messages, pauses, new rings.
  *
- * <p>The ring loop writes here without locks, fences or allocation, once for each token and frame. Any thread reads,
+ * <p>The ring loop writes here without locks or fences, once for each token and frame. Any thread reads,
  * with a short delay.
  */
 public final class RingMeter {
@@ -200,8 +201,10 @@ public final class RingMeter {
         if (frame.isEncapsulated()) {
             return;
         }
-        add(Counter.SENT_MESSAGES, MessageCount.endingIn(frame));
-        add(Counter.SENT_BYTES, frame.payload().length);
+        if (!MessageCount.isFromSequencer(frame)) {
+            add(Counter.SENT_MESSAGES, MessageCount.endingIn(frame));
+            add(Counter.SENT_BYTES, frame.payload().length);
+        }
         if (watchedRing == null) {
             watchedRing = frame.ringId();
             watchedSeq = frame.seq();
@@ -209,7 +212,12 @@ public final class RingMeter {
         }
     }
 
-    void delivered(final RegularMessage frame) {
+    void delivered(final RegularMessage frame, final NodeId self) {
+        if (MessageCount.isFromSequencer(frame)) {
+            final MessageCount.Share own = MessageCount.shareOf(self, frame);
+            add(Counter.SENT_MESSAGES, own.messages());
+            add(Counter.SENT_BYTES, own.bytes());
+        }
         add(Counter.DELIVERED_MESSAGES, MessageCount.endingIn(frame));
         add(Counter.DELIVERED_BYTES, frame.payload().length);
     }

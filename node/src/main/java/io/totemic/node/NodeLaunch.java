@@ -95,7 +95,9 @@ record NodeLaunch(
                 loop::detach,
                 onLoop,
                 loop.atEndOfTurn(callbacks),
-                new ProbePair(instrumentation.probe(), new JournalProbe(journal)),
+                new ProbePair(
+                        instrumentation.probe(),
+                        new JournalProbe(journal, settings.self().nodeId())),
                 LeaseTerm.Observer.NONE);
         final CompletionStage<Done> ended = terminated;
         ended.whenComplete((done, failure) -> {

@@ -35,7 +35,7 @@ final class NodeJournalTest {
     private final AtomicLong stepMs = new AtomicLong();
     private final NodeJournal journal =
             new NodeJournal(new SteadyClock(() -> nowMs.get() + stepMs.get(), () -> nowMs.get() * 1_000_000));
-    private final JournalProbe probe = new JournalProbe(journal);
+    private final JournalProbe probe = new JournalProbe(journal, NodeId.of(1));
 
     @Test
     void shouldTellWhyARingEndedAndWhoIsPresentSinceWhen() {

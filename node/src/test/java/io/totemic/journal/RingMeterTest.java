@@ -11,6 +11,8 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -90,14 +92,32 @@ final class RingMeterTest {
 
     @Test
     void shouldCountMessagesThatEndInAFrame() {
-        meter.delivered(frame(RING, 1, packet(3, 0)));
+        meter.delivered(frame(RING, 1, packet(3, 0)), ONE);
         // The last of these two continues in the next frame.
-        meter.delivered(frame(RING, 2, packet(2, 1)));
-        meter.delivered(frame(RING, 3, new byte[3]));
+        meter.delivered(frame(RING, 2, packet(2, 1)), ONE);
+        meter.delivered(frame(RING, 3, new byte[3]), ONE);
 
         assertThat(meter.get(RingMeter.Counter.DELIVERED_MESSAGES)).isEqualTo(4);
         assertThat(meter.get(RingMeter.Counter.DELIVERED_BYTES)).isEqualTo(23);
         assertThat(meter.get(RingMeter.Counter.SENT_MESSAGES)).isZero();
+    }
+
+    @Test
+    void shouldCountOnlyItsOwnMessagesInAFrameOfTheSequencerAsSent() {
+        final ByteBuffer bundle = ByteBuffer.allocate(54).order(ByteOrder.LITTLE_ENDIAN);
+        bundle.putShort((short) 0).putShort((short) 1).position(14);
+        bundle.putInt(1).putInt(1).putShort((short) 10).put(packet(3, 0));
+        bundle.putInt(2).putInt(1).putShort((short) 10).put(packet(5, 0));
+        final RegularMessage frame = frame(RING, 1, bundle.array());
+        final RingMeter ofWriter = new RingMeter(nowNs::get);
+
+        meter.originated(frame);
+        meter.delivered(frame, ONE);
+        ofWriter.delivered(frame, NodeId.of(2));
+
+        assertThat(meter.get(RingMeter.Counter.SENT_MESSAGES)).isEqualTo(3);
+        assertThat(ofWriter.get(RingMeter.Counter.SENT_MESSAGES)).isEqualTo(5);
+        assertThat(ofWriter.get(RingMeter.Counter.SENT_BYTES)).isEqualTo(10);
     }
 
     private void visit(final RingId ring, final long afterNs, final int aru) {

@@ -98,6 +98,12 @@ public final class NodeMetrics {
                 "Messages waiting to be sent on all members, at the last visit of the token.",
                 meter.token().map(OrfToken::backlogMessages).orElse(0));
         families.gauge(
+                "ring_sequencer",
+                "The id of the node that is the sequencer, or 0 if there is none.",
+                meter.token()
+                        .map(token -> Integer.toUnsignedLong(token.reservation().sequencer()))
+                        .orElse(0L));
+        families.gauge(
                 "link_faults",
                 "Faulty links that keep nodes off the ring.",
                 view.membership().linkFaults().size());

@@ -22,7 +22,7 @@ final class RateHistoryTest {
     private static final long SECOND_NS = 1_000_000_000;
 
     private final NodeJournal journal = new NodeJournal();
-    private final JournalProbe probe = new JournalProbe(journal);
+    private final JournalProbe probe = new JournalProbe(journal, NodeId.of(1));
     private final RateHistory history = new RateHistory(journal.meter());
 
     @Test

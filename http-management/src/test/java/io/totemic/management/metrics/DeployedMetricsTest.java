@@ -19,11 +19,15 @@ import io.totemic.budget.BudgetUse;
 import io.totemic.budget.Footprint;
 import io.totemic.budget.StateUse;
 import io.totemic.cpg.core.CpgCounters;
+import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.management.PlayedNode;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
+import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Reservation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,6 +84,25 @@ final class DeployedMetricsTest {
             Files.writeString(file, page);
         }
         assertThat(file).as("regenerate with -Dtotemic.writePages=true").hasContent(page);
+    }
+
+    @Test
+    void shouldNameTheSequencer() throws Exception {
+        final NodeJournal journal = new NodeJournal();
+        final NodeId one = NodeId.of(1);
+        new JournalProbe(journal, one)
+                .tokenAccepted(OrfToken.draft(one, new RingId(one, 4))
+                        .reservation(new Reservation(3, 1, 1_000))
+                        .build());
+
+        try (MetricsText text = new MetricsText()) {
+            assertThat(text.write(metrics(), "").bytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("totemic_ring_sequencer 0.0");
+            assertThat(text.write(metrics(journal), "").bytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("totemic_ring_sequencer 3.0");
+        }
     }
 
     @Test
@@ -170,8 +193,11 @@ final class DeployedMetricsTest {
     }
 
     private static List<MetricSnapshot> metrics() {
+        return metrics(new NodeJournal());
+    }
+
+    private static List<MetricSnapshot> metrics(final NodeJournal journal) {
         final ClusterView view = PlayedNode.view();
-        final NodeJournal journal = new NodeJournal();
         return NodeMetrics.of(new MetricSources(
                 "house",
                 view,

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.core;
 
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.RegularMessage;
 
 /** Counts the messages in frames, for statistics. */
@@ -11,7 +12,31 @@ public final class MessageCount {
 
     private static final int BYTE_MASK = 0xFF;
 
+    /** What one writer has in a frame of the sequencer. */
+    public record Share(int messages, int bytes) {}
+
     private MessageCount() {}
+
+    /** Whether a sequencer has numbered this frame, so that its messages may be those of other nodes. */
+    public static boolean isFromSequencer(final RegularMessage frame) {
+        return Bundle.isIn(frame);
+    }
+
+    /** Counts what {@code writer} has forwarded. A frame that is not from a sequencer has no such share. */
+    public static Share shareOf(final NodeId writer, final RegularMessage frame) {
+        final Bundle bundle = Bundle.of(frame);
+        int messages = 0;
+        int bytes = 0;
+        if (bundle != null) {
+            for (final Bundle.Part part : bundle.parts()) {
+                if (part.writer().equals(writer)) {
+                    messages += endingIn(frame.payload(), part.offset(), part.length());
+                    bytes += part.length();
+                }
+            }
+        }
+        return new Share(messages, bytes);
+    }
 
     /** How many messages end in this frame. Reads only the header, which may be wrong in a frame of another node. */
     public static int endingIn(final RegularMessage frame) {

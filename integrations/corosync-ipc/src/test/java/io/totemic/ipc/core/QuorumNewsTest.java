@@ -89,7 +89,7 @@ class QuorumNewsTest {
     @Test
     void shouldListANodeThatWasAwayBetweenTwoDecisionsAsLeftAndJoined() {
         final NodeJournal journal = new NodeJournal();
-        final JournalProbe probe = new JournalProbe(journal);
+        final JournalProbe probe = new JournalProbe(journal, NodeId.of(1));
         final NodeSet all = NodeSet.of(NODE_1, NODE_2, NODE_3);
         probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 4), all, all));
         probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2)));
