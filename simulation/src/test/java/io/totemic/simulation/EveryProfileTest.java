@@ -39,7 +39,7 @@ final class EveryProfileTest {
         }
     }
 
-    /** A ring heard only the occasional messages of a node outside, and tried to let it in long after it had settled. */
+    /** A ring heard only the occasional messages of a node outside, and broke up for it long after it had settled. */
     @Test
     void shouldSettleAlthoughACallerIsHeardOnlyNowAndThen() {
         try (Simulation simulation = new Simulation()) {

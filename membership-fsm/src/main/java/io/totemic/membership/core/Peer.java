@@ -151,7 +151,9 @@ final class Peer {
     }
 
     /**
-     * Records a call of this peer from outside the ring, and returns for how long it has been calling. A pause of {@code pauseNs} or more counts as only {@code intervalNs}, but does not begin the count anew: a peer that is heard only through its messages may always have such pauses.
+     * Records a call of this peer from outside the ring, and returns for how long it has been calling. A pause of
+     * {@code pauseNs} or more counts as only {@code intervalNs}, but does not begin the count anew: a peer that is
+     * heard only through its messages may always have such pauses.
      */
     long called(final long pauseNs, final long intervalNs, final long nowNs) {
         if (isCalling(pauseNs, nowNs)) {
