@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 
 /** What people and disks do to the state directory of a node that is down. Each method says what it has done. */
 final class DirectoryFaults {
+
+    static final String REUSED = "foreign directories";
+
     /** A copy of a directory, and the ring that its node was on. */
     private record Backup(SortedMap<String, byte[]> files, long ringSeq) {}
 
@@ -45,13 +48,13 @@ final class DirectoryFaults {
     /**
      * Anything, including the loss of the node's data.
      *
-     * @param isQuorumAlone whether the node needs no other vote. With the data of its own trial run, such a node is
-     *     that cluster, about to grow, and the manual says to set the data aside.
+     * @param haveMostVotes whether this node and the others that lack their state need no further vote. With the data
+     *     of a trial run, they are that cluster, about to grow, and the manual says to set the data aside.
      */
-    String spoil(final int node, final int otherNode, final boolean isQuorumAlone) {
+    String spoil(final int node, final int otherNode, final boolean haveMostVotes) {
         return switch (random.nextInt(12)) {
             case 0, 1 -> wipe(node);
-            case 2, 3 -> reuse(node, foreign(node, !isQuorumAlone), true);
+            case 2, 3 -> reuse(node, foreign(node, !haveMostVotes), true);
             case 4 -> reuseRoster(node);
             case 5 -> cloneFrom(otherNode, node);
             case 6 -> replaceState(node, foreign(node, true), "foreign state files");
@@ -73,7 +76,7 @@ final class DirectoryFaults {
     private String reuse(final int node, final SortedMap<String, byte[]> directory, final boolean hasData) {
         directory.keySet().removeIf(name -> !hasData && (isState(name) || name.startsWith("lives")));
         cluster.host(node).putDirectory(directory);
-        return hasData ? "foreign directories" : "foreign rosters";
+        return hasData ? REUSED : "foreign rosters";
     }
 
     private SortedMap<String, byte[]> foreign(final int node, final boolean withTrialRuns) {

@@ -56,6 +56,10 @@ final class Operator {
     private final Map<Integer, Duration> lacking = new TreeMap<>();
 
     private final Set<Integer> foreign = new TreeSet<>();
+
+    /** The lacking nodes that were given the whole directory of another cluster. */
+    private final Set<Integer> reused = new TreeSet<>();
+
     private ClusterFile file = ClusterFile.of(NAME);
     private Set<Integer> startable;
     private boolean isChanging;
@@ -192,6 +196,7 @@ final class Operator {
         lacking.entrySet()
                 .removeIf(node -> tenants.hasReadSince(node.getKey(), node.getValue()) && hasStored(node.getKey()));
         foreign.retainAll(lacking.keySet());
+        reused.retainAll(lacking.keySet());
         if (isContent()) {
             file.nodes().forEach(directories::backUp);
         }
@@ -273,8 +278,16 @@ final class Operator {
             return;
         }
         if (2 * (lacking.size() + 1) < file.nodes().size()) {
-            final boolean isQuorumAlone = 2 * file.votesOf(Set.of(node)) > file.votesOf(file.nodes());
-            final String what = directories.spoil(node, anyOf(file.without(node).nodes()), isQuorumAlone);
+            final int lackingVotes = file.votesOf(lacking.keySet()) + file.votesOf(Set.of(node));
+            final boolean haveMostVotes = 2 * lackingVotes > file.votesOf(file.nodes());
+            if (haveMostVotes && !reused.isEmpty()) {
+                // The manual says to set the data of a reused host aside before it meets nodes without state.
+                return;
+            }
+            final String what = directories.spoil(node, anyOf(file.without(node).nodes()), haveMostVotes);
+            if (what.equals(DirectoryFaults.REUSED)) {
+                reused.add(node);
+            }
             if (what.startsWith("foreign") || !foreign.isEmpty()) {
                 foreign.add(node);
             }

@@ -72,8 +72,20 @@ final class PeopleHistoryTest {
     @Tag("full")
     @Tag("virtual")
     void shouldAdmitANodeThatWasAddedByARollingRestart() {
+        assertPasses(976117978391L);
+    }
+
+    /** Two of five nodes had most votes. The operator gave one the data of a trial run while the other had none. */
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldKeepToTheConditionForReusedHosts() {
+        assertPasses(64121440218L);
+    }
+
+    private static void assertPasses(final long seed) {
         final List<String> violations = new ArrayList<>();
-        Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(976117978391L, 1, outcome -> {
+        Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(seed, 1, outcome -> {
             violations.addAll(outcome.violations());
             return true;
         });
