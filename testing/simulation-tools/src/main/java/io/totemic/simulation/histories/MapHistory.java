@@ -37,6 +37,9 @@ final class MapHistory implements History {
     private static final int PAUSE_MAX_MS = 3_000;
     private static final Duration LAST = Duration.ofSeconds(2);
 
+    /** Long enough for the others to go on without a node or a replica. */
+    private static final Duration APART = Duration.ofSeconds(4);
+
     /** So small that every state is sent in several chunks. */
     private static final int CHUNK_BYTES = 8;
 
@@ -106,7 +109,8 @@ final class MapHistory implements History {
                 "client",
                 node -> MapClient.create(
                         "client " + node.self(), replicas.on(node.self().value()), this));
-        if (cluster.random().nextInt(MIXED_BUILDS) == 0 && !variation.hasDevice()) {
+        final boolean isMixed = cluster.random().nextInt(MIXED_BUILDS) == 0 && !variation.hasDevice();
+        if (isMixed) {
             // Some nodes are of a build that knows neither witnesses nor devices.
             cluster.all().asList().stream()
                     .filter(node -> cluster.random().nextInt(3) == 0)
@@ -117,6 +121,9 @@ final class MapHistory implements History {
                 .with(variation)
                 .inject(FAULTS, () -> {});
         cluster.settle().runFor(LAST);
+        if (variation.hasBlockedReplicas() && !isMixed && cluster.all().size() == 3) {
+            outdateABlockedReplica();
+        }
         isClosed = true;
         cluster.runFor(LAST);
         checkRest();
@@ -131,6 +138,21 @@ final class MapHistory implements History {
             }
         }
         return mistakes;
+    }
+
+    /**
+     * Random faults rarely get this far: the replica of node 1 stands aside and misses writes. It returns when its node
+     * has a majority with node 2, which has no state, while node 3 is cut off with the latest one.
+     */
+    private void outdateABlockedReplica() {
+        cluster.blockReplicas(1);
+        cluster.crash(2).start(2).awaitOneRing().runFor(APART);
+        cluster.blockReplicas(3);
+        cluster.crash(2).start(2).awaitOneRing();
+        cluster.partition(SimulatedCluster.nodes(1, 2), SimulatedCluster.nodes(3))
+                .runFor(APART);
+        cluster.unblockReplicas(1);
+        cluster.runFor(LAST).settle().runFor(LAST);
     }
 
     private PayloadCodec<SortedMap<Integer, Long>> countingReceived() {
