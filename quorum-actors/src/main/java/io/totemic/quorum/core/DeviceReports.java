@@ -34,10 +34,14 @@ final class DeviceReports {
         this.ringSeq = ringSeq;
     }
 
-    /** What this node adds to the synchronisation; nothing if its file has no device. */
-    List<QuorumMessage> contribution(final QuorumDevice device) {
-        lastSent = reportOf(device);
-        return device.votes() == 0 ? List.of() : List.of(lastSent);
+    /**
+     * What this node adds to the synchronisation; nothing if its file has no device.
+     *
+     * @param votesBeforeReload are contributed if they are more, so that this ring sees the reload in the next report
+     */
+    List<QuorumMessage> contribution(final QuorumDevice device, final int votesBeforeReload) {
+        lastSent = new DeviceReport(ringSeq, device.flags(), Math.max(device.votes(), votesBeforeReload));
+        return lastSent.votes() == 0 ? List.of() : List.of(lastSent);
     }
 
     void onContribution(final NodeId member, final List<QuorumMessage> messages) {

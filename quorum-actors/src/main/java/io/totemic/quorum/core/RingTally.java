@@ -46,6 +46,9 @@ public final class RingTally {
     /** Null unless the members of this ring count the votes of devices. */
     private DeviceReports deviceReports;
 
+    /** The votes of the device before a reload lowered them, until a ring has delivered that news; otherwise 0. */
+    private int deviceVotesBeforeReload;
+
     private boolean isCounting;
     private NodeSet members = NodeSet.EMPTY;
     private RingId ringId;
@@ -139,7 +142,7 @@ public final class RingTally {
             messages.addAll(rosters.contribution(capabilities));
         }
         if (deviceReports != null) {
-            messages.addAll(deviceReports.contribution(device));
+            messages.addAll(deviceReports.contribution(device, deviceVotesBeforeReload));
         }
         out.add(new QuorumEffect.Contribute(ringId, QuorumCodec.encode(messages)));
     }
@@ -310,6 +313,9 @@ public final class RingTally {
         }
         final int deviceVotesBefore = device.votes();
         device.configure(changed.device());
+        if (deviceReports != null && device.votes() < deviceVotesBefore) {
+            deviceVotesBeforeReload = deviceVotesBefore;
+        }
         settings = rosters.isAgreed() ? changed.with(rosters.agreed()) : changed;
         if (settings.hasProvider()) {
             rosters.want(changed.roster());
@@ -426,6 +432,9 @@ public final class RingTally {
     private void onDeviceReport(
             final NodeId sender, final QuorumMessage.DeviceReport report, final Effects<QuorumEffect> out) {
         if (deviceReports != null && deviceReports.onDelivered(sender, report)) {
+            if (sender.equals(self) && report.votes() == device.votes()) {
+                deviceVotesBeforeReload = 0;
+            }
             rosters.onMessage(
                     sender, new QuorumMessage.DeviceReport(report.ringSeq(), report.flags(), dueDeviceVotes()), out);
         } else {

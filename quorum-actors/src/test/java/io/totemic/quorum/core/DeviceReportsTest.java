@@ -22,7 +22,7 @@ final class DeviceReportsTest {
         device.configure(Optional.of(new DeviceSettings(1, 10, 30)));
         device.register("Qdevice");
         device.poll("Qdevice", false, 0);
-        reports.onContribution(SELF, reports.contribution(device));
+        reports.onContribution(SELF, reports.contribution(device, 0));
     }
 
     @Test

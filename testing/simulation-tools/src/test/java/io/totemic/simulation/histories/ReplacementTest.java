@@ -97,6 +97,15 @@ final class ReplacementTest {
         });
     }
 
+    /** The ring ended before it had delivered that a reload gave the device fewer votes, so the next kept them. */
+    @Test
+    void shouldLowerTheVotesOfTheDeviceAlthoughTheRingEndsAtTheReload() {
+        Histories.drawn(HistoryKind.REPLACEMENTS, OptionalInt.empty()).run(178489157917L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     private static List<Integer> nodes(final String digits) {
         return digits.chars().mapToObj(digit -> digit - '0').toList();
     }
