@@ -50,6 +50,16 @@ final class EveryProfileTest {
         }
     }
 
+    @Test
+    void shouldCommitAtOnceWhenTheLastOtherCandidateLeaves() {
+        try (Simulation simulation = new Simulation()) {
+            assertThat(simulation
+                            .run(FaultProfile.named("upgrade").scenario(534290746666L, 4, 20_000_000_000L))
+                            .violations())
+                    .isEmpty();
+        }
+    }
+
     /** The cluster shrank to one node, which restarted at once, while a removed node still had its lease. */
     @Test
     void shouldWaitForTheLeaseOfARemovedNodeAfterARestart() {

@@ -89,6 +89,8 @@ public final class MembershipTransitions implements Checker {
         gather(cells, StateName.GATHER, MembershipInput.JOIN, GatherReason.MERGE_DURING_JOIN);
         other(cells, StateName.GATHER, MembershipInput.JOIN, COMMIT);
         gather(cells, StateName.GATHER, MembershipInput.LEAVE, GatherReason.MERGE_DURING_JOIN);
+        // No other candidate is left.
+        other(cells, StateName.GATHER, MembershipInput.LEAVE, COMMIT);
         gather(cells, StateName.GATHER, MembershipInput.FOREIGN_MESSAGE, GatherReason.FOREIGN_MESSAGE_IN_GATHER);
         gather(cells, StateName.GATHER, MembershipInput.MERGE_DETECT, GatherReason.MERGE_IN_GATHER);
         other(cells, StateName.GATHER, MembershipInput.COMMIT_TOKEN, COMMIT);
