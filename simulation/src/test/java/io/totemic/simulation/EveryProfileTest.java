@@ -42,30 +42,24 @@ final class EveryProfileTest {
     /** A ring heard only the occasional messages of a node outside, and broke up for it long after it had settled. */
     @Test
     void shouldSettleAlthoughACallerIsHeardOnlyNowAndThen() {
-        try (Simulation simulation = new Simulation()) {
-            assertThat(simulation
-                            .run(FaultProfile.named("missing-links").scenario(750005480506L, 4, 20_000_000_000L))
-                            .violations())
-                    .isEmpty();
-        }
+        assertPasses("missing-links", 750005480506L, 4);
     }
 
     @Test
     void shouldCommitAtOnceWhenTheLastOtherCandidateLeaves() {
-        try (Simulation simulation = new Simulation()) {
-            assertThat(simulation
-                            .run(FaultProfile.named("upgrade").scenario(534290746666L, 4, 20_000_000_000L))
-                            .violations())
-                    .isEmpty();
-        }
+        assertPasses("upgrade", 534290746666L, 4);
     }
 
     /** The cluster shrank to one node, which restarted at once, while a removed node still had its lease. */
     @Test
     void shouldWaitForTheLeaseOfARemovedNodeAfterARestart() {
+        assertPasses("rosters", 816692650865L, 3);
+    }
+
+    private static void assertPasses(final String profile, final long seed, final int nodes) {
         try (Simulation simulation = new Simulation()) {
             assertThat(simulation
-                            .run(FaultProfile.named("rosters").scenario(816692650865L, 3, 20_000_000_000L))
+                            .run(FaultProfile.named(profile).scenario(seed, nodes, 20_000_000_000L))
                             .violations())
                     .isEmpty();
         }
