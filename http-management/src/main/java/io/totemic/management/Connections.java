@@ -59,13 +59,20 @@ final class Connections {
             final Function<HttpRequest, CompletionStage<HttpResponse>> handler,
             final SendBuffers buffers,
             final Duration patience,
-            final ConnectionRoom room) {
+            final ConnectionRoom room,
+            final Runnable onIdledOut) {
         return Flow.fromMaterializer((materializer, attributes) -> {
             final AtomicBoolean isAnswering = new AtomicBoolean();
             return Flow.<HttpRequest>create()
                     .map(Optional::of)
                     .keepAlive(patience, Optional::empty)
-                    .takeWhile(request -> request.isPresent() || isAnswering.get())
+                    .takeWhile(request -> {
+                        final boolean isInUse = request.isPresent() || isAnswering.get();
+                        if (!isInUse) {
+                            onIdledOut.run();
+                        }
+                        return isInUse;
+                    })
                     .filter(Optional::isPresent)
                     .mapAsync(1, request -> {
                         isAnswering.set(true);

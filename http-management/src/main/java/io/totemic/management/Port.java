@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
@@ -31,7 +33,6 @@ import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
-import org.apache.pekko.stream.TLSClosing;
 import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
@@ -40,7 +41,6 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.TLS;
 import org.apache.pekko.stream.javadsl.TLSPlacebo;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
@@ -117,11 +117,12 @@ final class Port {
         }
         final ConnectionRoom room = admitted.get();
         final RemoteAddress client = RemoteAddress.create(connection.remoteAddress());
+        final AtomicBoolean hasIdledOut = new AtomicBoolean();
         final Flow<ByteString, ByteString, NotUsed> http = Flow.<HttpRequest>create()
                 .via(noMoreRequests.flow())
                 .map(request -> request.addAttribute(AttributeKeys.remoteAddress, client))
-                .via(Connections.of(handler, buffers, patience, room))
-                .join(parser.atop(counted(room)).atop(security()));
+                .via(Connections.of(handler, buffers, patience, room, () -> hasIdledOut.set(true)))
+                .join(parser.atop(counted(room)).atop(security(hasIdledOut::get)));
         final Flow<ByteString, ByteString, CompletionStage<Done>> all = Flow.<ByteString>create()
                 .map(room::onReceived)
                 .via(http)
@@ -164,9 +165,10 @@ final class Port {
                 }));
     }
 
-    private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security() {
+    private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security(
+            final BooleanSupplier hasIdledOut) {
         return tls.isPresent()
-                ? TLS.create(() -> tls.get().get(), TLSClosing.eagerClose())
+                ? TlsLayer.of(tls.get(), hasIdledOut)
                 : BidiFlow.fromFlows(
                                 Flow.<SslTlsOutbound>create(),
                                 Flow.<SessionBytes>create().map(SslTlsInbound.class::cast))

@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 import junit.framework.TestResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,7 +53,7 @@ final class ClientOverHttpsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static ClientSite site;
     private static TotemicClient client;
-    private static HttpClient http;
+    private HttpClient http;
 
     record Order(String item, Set<Integer> sizes, Instant at) {}
 
@@ -60,6 +61,11 @@ final class ClientOverHttpsTest {
     static void start(@TempDir final Path directory) throws Exception {
         site = new ClientSite(directory);
         client = site.client().connect();
+    }
+
+    /** A shared connection would be idle during the longest test, and the node could close it just as it is reused. */
+    @BeforeEach
+    void connect() throws Exception {
         http = site.authority.client(null);
     }
 
@@ -228,12 +234,11 @@ final class ClientOverHttpsTest {
                 .isEmpty();
     }
 
-    private static HttpResponse<String> post(final String call, final String body) throws Exception {
+    private HttpResponse<String> post(final String call, final String body) throws Exception {
         return send("POST", ClientRoutes.PREFIX + call, body.replace('\'', '"'));
     }
 
-    private static HttpResponse<String> send(final String method, final String path, final String body)
-            throws Exception {
+    private HttpResponse<String> send(final String method, final String path, final String body) throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create(site.url + path))
                         .version(HttpClient.Version.HTTP_1_1)

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSocketFactory;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -43,6 +44,7 @@ final class CrowdTest {
 
     private final PlayedServer server = new PlayedServer("totemic.management.request-patience = 1 s");
     private Identity identity;
+    private AccessSettings access;
 
     @BeforeAll
     void start(@TempDir final Path folder) throws Exception {
@@ -53,7 +55,8 @@ final class CrowdTest {
                 identity.writeCertificate(folder.resolve("crt")),
                 identity.writeKey(folder.resolve("key")),
                 Optional.empty());
-        server.start(new AccessSettings(Optional.of(https), Optional.empty(), false));
+        access = new AccessSettings(Optional.of(https), Optional.empty(), false);
+        server.start(access);
     }
 
     @AfterAll
@@ -113,6 +116,25 @@ final class CrowdTest {
         assertCutOff(identity.client(null).sslContext().getSocketFactory().createSocket(), server.httpsPort, "GET /");
         final String beginOfHandshake = "\026\003\001\002\000";
         assertCutOff(new Socket(), server.httpsPort, beginOfHandshake);
+    }
+
+    /** The JDK's client does not answer a {@code close_notify}, and reuses a connection while its socket is open. */
+    @Test
+    void shouldCloseTheSocketOfAnIdleHttpsConnection() throws Exception {
+        final SSLSocketFactory factory = identity.client(null).sslContext().getSocketFactory();
+        // On a busy host, a handshake can take longer than the shared server waits.
+        try (PlayedServer patient = new PlayedServer("totemic.management.request-patience = 5 s")) {
+            patient.start(access);
+            try (Socket tcp = new Socket(InetAddress.getLoopbackAddress(), patient.httpsPort);
+                    Socket tls = factory.createSocket(tcp, "127.0.0.1", patient.httpsPort, false)) {
+                tcp.setSoTimeout(20_000);
+                tls.getOutputStream()
+                        .write("GET /alive HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+                assertThat(tls.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 200");
+                assertThat(tcp.getInputStream().read()).isEqualTo(-1);
+            }
+        }
     }
 
     private static void assertCutOff(final Socket socket, final int port, final String begin) throws IOException {
