@@ -9,7 +9,6 @@ import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ProcessFigures;
 import io.totemic.systemtests.harness.Scenario;
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -44,8 +43,8 @@ public final class MapRestartCommand extends Scenario {
             description = "UDP port of all nodes; by default ${DEFAULT-VALUE}.")
     private int port;
 
-    @Option(names = "--daemon-flags", description = "Give the nodes the daemon's flags for the JIT compilers.")
-    private boolean hasDaemonFlags;
+    @Option(names = "--jvm-flags", split = " ", paramLabel = "FLAG", description = "Further flags for the nodes.")
+    private List<String> jvmFlags = List.of();
 
     @Option(names = "--own-core", description = "Run the restarted node on one core, and the others on another.")
     private boolean hasOwnCore;
@@ -62,7 +61,7 @@ public final class MapRestartCommand extends Scenario {
                 .map("--"::concat)
                 .toList();
         try (MapCluster cluster = new MapCluster(Hosts.LOOPBACK, NODES, "totemic", arguments, false)) {
-            cluster.launchBy(this::pinning, hasDaemonFlags ? compilerFlags() : List.of());
+            cluster.launchBy(this::pinning, jvmFlags);
             cluster.form();
             cluster.measure(MapEntrant.FILL, 1_000);
             final double before = warmRate(cluster, load);
@@ -94,12 +93,5 @@ public final class MapRestartCommand extends Scenario {
 
     private List<String> pinning(final int node) {
         return hasOwnCore ? List.of("taskset", "--cpu-list", node == NODES ? "1" : "0") : List.of();
-    }
-
-    /** The launcher has given this JVM the flags of a daemon. */
-    private static List<String> compilerFlags() {
-        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(flag -> flag.matches("-XX:(Tier|Compile|Per(Method|Bytecode)).*"))
-                .toList();
     }
 }
