@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -48,6 +49,8 @@ final class SequencerHistory implements History {
     private static final Duration LAST = Duration.ofSeconds(200);
     private static final LinkConditions LOST = LinkConditions.CALM.losing(1000);
 
+    private static final Set<Fault> OF_PATIENT_NODE = Set.of(Fault.STALE_SEQUENCER, Fault.LATE_FRAMES);
+
     private enum ConfirmedBy {
         ALL,
         MAJORITY,
@@ -66,7 +69,9 @@ final class SequencerHistory implements History {
         /** Only nodes without a replica receive the last writes before their writer dies. */
         BYSTANDERS,
         /** A sequencer that waits long for its token is cut off, and calls again when the others have moved on. */
-        STALE_SEQUENCER
+        STALE_SEQUENCER,
+        /** The last frames of such a sequencer arrive only when the others have moved on. It is paused meanwhile. */
+        LATE_FRAMES
     }
 
     private final SimulatedCluster cluster;
@@ -115,7 +120,7 @@ final class SequencerHistory implements History {
                 .limit(FAULTS)
                 .toList();
         final NodeId patient = any(cluster.all().asList());
-        if (faults.contains(Fault.STALE_SEQUENCER)) {
+        if (faults.stream().anyMatch(OF_PATIENT_NODE::contains)) {
             makePatient(patient);
         }
         cluster.trace().watch(this::onRingEvent);
@@ -134,7 +139,9 @@ final class SequencerHistory implements History {
             side.step();
             inject(
                     fault,
-                    fault == Fault.STALE_SEQUENCER ? patient : any(cluster.all().asList()));
+                    OF_PATIENT_NODE.contains(fault)
+                            ? patient
+                            : any(cluster.all().asList()));
             recover();
         }
         handles.values().forEach(handle -> ledger.checkEnd(cluster.await(handle.map.read(), LAST)));
@@ -206,6 +213,7 @@ final class SequencerHistory implements History {
             }
             case GAP -> makeGap(follower, writers.minus(follower));
             case BYSTANDERS -> writeToBystanders(sequencer);
+            case LATE_FRAMES -> sendLate(sequencer, followers);
             case STALE_SEQUENCER -> {
                 cluster.runFor(Duration.ofMillis(aMoment())).partition(followers);
                 call(AWAY_MS, followers);
@@ -214,6 +222,21 @@ final class SequencerHistory implements History {
                 call(aMoment(), writers);
             }
         }
+    }
+
+    private void sendLate(final NodeId sequencer, final NodeSet followers) {
+        final NodeSet alone = NodeSet.of(sequencer);
+        final LinkConditions late = LinkConditions.CALM.delaying(
+                Duration.ofMillis(AWAY_MS - BUSY_MS).toNanos(), 0);
+        cluster.act(new Action.Degrade(alone, followers, List.of(FrameStream.DATA), late));
+        // Otherwise the sequencer would wake up to the news that its ring has ended.
+        cluster.act(new Action.Degrade(followers, alone, List.of(FrameStream.DATA, FrameStream.CONTROL), LOST));
+        call(aMoment(), alone);
+        cluster.pause(sequencer.value(), Duration.ofMillis(AWAY_MS));
+        cluster.runFor(Duration.ofMillis(AWAY_MS - 3L * BUSY_MS));
+        call(BUSY_MS, followers);
+        cluster.act(new Action.Degrade(followers, alone, List.of(FrameStream.CONTROL), LinkConditions.CALM));
+        call(3 * BUSY_MS, followers);
     }
 
     private void makeGap(final NodeId node, final NodeSet writers) {
