@@ -133,6 +133,7 @@ final class SequencerHistory implements History {
                 }));
         recover();
         callWithoutFaults();
+        loseOneForward();
         final SideFaults side = new SideFaults(cluster, variation);
         for (final Fault fault : faults) {
             count("faults: " + words(fault));
@@ -156,6 +157,23 @@ final class SequencerHistory implements History {
         if (!cluster.view(1).ringId().equals(ring)) {
             ledger.mistakes().add("Steadiness: ring " + ring + " has ended without a fault");
         }
+    }
+
+    /** If the lost write were skipped it would time out, which among other faults is no mistake. */
+    private void loseOneForward() {
+        final NodeSet sequencer = NodeSet.of(any(cluster.all().asList()));
+        final NodeId writer = any(cluster.all().minus(sequencer).asList());
+        call(BUSY_MS, sequencer);
+        for (final LinkConditions link : List.of(LOST, LinkConditions.CALM)) {
+            cluster.act(new Action.Degrade(NodeSet.of(writer), sequencer, List.of(FrameStream.CONTROL), link));
+            ledger.write(handles.get(writer), 1);
+            cluster.runFor(Duration.ofMillis(1));
+        }
+        cluster.runUntil(
+                "a write whose forward was lost is answered",
+                () -> handles.get(writer).openCalls == 0,
+                Duration.ofMillis(AWAY_MS));
+        recover();
     }
 
     private void makePatient(final NodeId node) {
