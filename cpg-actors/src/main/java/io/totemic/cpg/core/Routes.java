@@ -33,6 +33,9 @@ final class Routes {
     private final Map<String, TreeMap<Integer, LocalMember>> localsOf;
     private final Map<NodeId, Int2ObjectHashMap<Route>> routes = new HashMap<>();
 
+    /** The messages of a frame mostly have one sender. */
+    private Route last;
+
     Routes(final GroupDirectory directory, final Map<String, TreeMap<Integer, LocalMember>> localsOf) {
         this.directory = directory;
         this.localsOf = localsOf;
@@ -40,9 +43,12 @@ final class Routes {
 
     /** The route for the member with this number on {@code node}. */
     Route of(final NodeId node, final int number) {
+        if (last != null && last.sender.number() == number && last.sender.node().equals(node)) {
+            return last;
+        }
         final Int2ObjectHashMap<Route> known = routes.get(node);
-        final Route route = known == null ? null : known.get(number);
-        return route == null ? find(new GroupMember(node, number)) : route;
+        last = known == null ? null : known.get(number);
+        return last == null ? find(new GroupMember(node, number)) : last;
     }
 
     private Route find(final GroupMember sender) {
@@ -60,5 +66,6 @@ final class Routes {
     /** A member joined or left, or is about to join on this node. */
     void forget() {
         routes.clear();
+        last = null;
     }
 }

@@ -16,33 +16,33 @@ import java.util.List;
  */
 public final class Payload {
 
-    private final int length;
-    private final int offset;
-    private final int wholeLength;
+    /** Kept apart, so that a short payload is a small object whose creation needs no volatile write. */
+    private static final class Pieces {
+        final int offset;
+        final int wholeLength;
 
-    /**
-     * Null once the bytes are joined. Written after {@link #joined}, so a thread that reads null here finds the joined
-     * array.
-     */
-    private volatile List<ByteBuffer> pieces;
+        /** Null once the bytes are joined. Written after {@link #joined}, so a thread that reads null finds those. */
+        volatile List<ByteBuffer> buffers;
 
-    private volatile byte[] joined;
+        volatile byte[] joined;
 
-    private Payload(final int length, final List<ByteBuffer> pieces, final byte[] joined) {
-        this(length, pieces, joined, 0, length);
+        Pieces(final List<ByteBuffer> buffers, final int offset, final int wholeLength) {
+            this.buffers = buffers;
+            this.offset = offset;
+            this.wholeLength = wholeLength;
+        }
     }
 
-    private Payload(
-            final int length,
-            final List<ByteBuffer> pieces,
-            final byte[] joined,
-            final int offset,
-            final int wholeLength) {
+    private final int length;
+
+    // Exactly one of these two is null.
+    private final Pieces pieces;
+    private final byte[] array;
+
+    private Payload(final int length, final Pieces pieces, final byte[] array) {
         this.length = length;
-        this.offset = offset;
-        this.wholeLength = wholeLength;
-        this.joined = joined;
         this.pieces = pieces;
+        this.array = array;
     }
 
     /** Wraps {@code bytes}, which must not change afterwards. */
@@ -58,25 +58,25 @@ public final class Payload {
             own.add(piece.slice());
             length += piece.remaining();
         }
-        return new Payload(length, own, null);
+        return new Payload(length, new Pieces(own, 0, length), null);
     }
 
     /** The bytes at {@code offset} of a longer payload. Only listeners that ask for parts receive one. */
     @InternalApi
     public static Payload part(final ByteBuffer bytes, final int offset, final int wholeLength) {
-        return new Payload(bytes.remaining(), List.of(bytes.slice()), null, offset, wholeLength);
+        return new Payload(bytes.remaining(), new Pieces(List.of(bytes.slice()), offset, wholeLength), null);
     }
 
     /** Where a {@link #part} begins in its payload; else 0. */
     @InternalApi
     public int offset() {
-        return offset;
+        return pieces == null ? 0 : pieces.offset;
     }
 
     /** The length of the payload that a {@link #part} belongs to; else {@link #length()}. */
     @InternalApi
     public int wholeLength() {
-        return wholeLength;
+        return pieces == null ? length : pieces.wholeLength;
     }
 
     /** Length in bytes, 0 or more. */
@@ -89,20 +89,24 @@ public final class Payload {
      * copies it and releases them.
      */
     public byte[] bytes() {
-        final byte[] known = joined;
-        if (known != null) {
-            return known;
-        }
-        final List<ByteBuffer> parts = pieces;
+        final List<ByteBuffer> parts = unjoined();
         if (parts == null) {
-            // Another thread has joined the bytes meanwhile.
-            return joined;
+            return joined();
         }
         final byte[] whole = new byte[length];
         copy(parts, 0, whole, 0, length);
-        joined = whole;
-        pieces = null;
+        pieces.joined = whole;
+        pieces.buffers = null;
         return whole;
+    }
+
+    /** Null if the bytes are in one array, which {@link #joined} then returns. */
+    private List<ByteBuffer> unjoined() {
+        return pieces == null ? null : pieces.buffers;
+    }
+
+    private byte[] joined() {
+        return pieces == null ? array : pieces.joined;
     }
 
     /**
@@ -115,9 +119,9 @@ public final class Payload {
             throw new IndexOutOfBoundsException(
                     count + " bytes from " + from + " of " + length + " do not fit at " + at + " of " + target.length);
         }
-        final List<ByteBuffer> parts = pieces;
+        final List<ByteBuffer> parts = unjoined();
         if (parts == null) {
-            System.arraycopy(joined, from, target, at, count);
+            System.arraycopy(joined(), from, target, at, count);
         } else {
             copy(parts, from, target, at, count);
         }
@@ -125,9 +129,9 @@ public final class Payload {
 
     /** The payload as one or more read-only buffers, in order and without copying; suitable for gathering writes. */
     public List<ByteBuffer> buffers() {
-        final List<ByteBuffer> parts = pieces;
+        final List<ByteBuffer> parts = unjoined();
         return parts == null
-                ? List.of(ByteBuffer.wrap(joined).asReadOnlyBuffer())
+                ? List.of(ByteBuffer.wrap(joined()).asReadOnlyBuffer())
                 : parts.stream().map(ByteBuffer::asReadOnlyBuffer).toList();
     }
 
