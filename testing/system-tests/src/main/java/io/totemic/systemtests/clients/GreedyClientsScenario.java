@@ -39,7 +39,7 @@ public final class GreedyClientsScenario extends Scenario {
 
     /** As in the script {@code totemic}. */
     private static final List<String> HEAP = List.of(
-            "-XX:+UseSerialGC", "-Xms72m", "-Xmx320m", "-Xmn24m", "-XX:SurvivorRatio=3", "-XX:+ExitOnOutOfMemoryError");
+            "-XX:+UseSerialGC", "-Xms96m", "-Xmx320m", "-Xmn24m", "-XX:SurvivorRatio=3", "-XX:+ExitOnOutOfMemoryError");
 
     /** A client that hangs may hold up the ring for 10 s. */
     private static final long ROUND_LIMIT_MS = 15_000;
