@@ -35,7 +35,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Child processes have the flags of their parent: these are the ones that the launcher gives to a node. -->
+          <!-- Child processes have the flags of their parent. This is the heap that the launcher gives to a node. -->
           <argLine>${totemic.jvm.flags} -XX:+UseSerialGC -Xms96m -Xmx320m -Xmn24m -XX:SurvivorRatio=3</argLine>
         </configuration>
       </plugin>

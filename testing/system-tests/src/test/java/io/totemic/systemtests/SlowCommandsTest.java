@@ -7,24 +7,21 @@ package io.totemic.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.systemtests.harness.Scenario;
-import java.util.Arrays;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The slow scenarios run rarely, so each build checks that their command lines still exist. */
 final class SlowCommandsTest {
 
-    static Stream<String> commands() {
-        return Arrays.stream(SlowScenariosTest.class.getDeclaredMethods())
-                .map(method -> method.getAnnotation(ValueSource.class))
-                .filter(Objects::nonNull)
-                .flatMap(source -> Arrays.stream(source.strings()));
+    static Stream<String> commands() throws IOException {
+        return Files.readAllLines(Path.of("../../.ci/slow-scenarios")).stream().filter(line -> !line.startsWith("#"));
     }
 
     @ParameterizedTest
@@ -34,12 +31,10 @@ final class SlowCommandsTest {
     }
 
     @Test
-    void shouldLeaveOutNoScenario() {
+    void shouldLeaveOutNoScenario() throws IOException {
         final List<String> scenarios = SystemTests.commandLine().getSubcommands().entrySet().stream()
                 .filter(command -> command.getValue().getCommand() instanceof Scenario)
                 .map(Map.Entry::getKey)
-                // .ci/slow runs this one by the launcher, whose class archive its limit for a start assumes.
-                .filter(name -> !name.equals("restart"))
                 .toList();
 
         assertThat(commands().map(command -> command.split(" ", 2)[0])).hasSameElementsAs(scenarios);
