@@ -31,6 +31,9 @@ public final class ClientsScenario extends Scenario {
     private static final double GROWTH_MAX_MIB = 8;
     private static final Pattern HEAP_TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
 
+    /** By default, a third of a client's handshake goes into a second key, which the keepers never use. */
+    private static final String ONE_KEY_SHARE = "-Djdk.tls.namedGroups=x25519";
+
     @Mixin
     private RingOptions options;
 
@@ -72,10 +75,9 @@ public final class ClientsScenario extends Scenario {
             ring.nodes().forEach(ring::startNode);
             ring.awaitRing();
             try {
-                start(ring, "COUNT").await("PRESENT", 0);
-                lives.remove(0).kill();
+                final NodeProcess greedy = startWithoutClients(ring);
                 comeAndGo(ring);
-                flood(ring);
+                flood(ring, greedy);
             } finally {
                 lives.forEach(NodeProcess::beginToKill);
             }
@@ -99,13 +101,22 @@ public final class ClientsScenario extends Scenario {
     }
 
     private NodeProcess start(final Ring ring, final String order) {
+        // In the small heap of a daemon, collections would stop all clients of a process at once.
+        final List<String> command =
+                Commands.java("-Xms512m", "-Xmx512m", "-Xmn256m", ONE_KEY_SHARE, Visitors.class.getName());
         // The clients would have hosts of their own, so the keepers get the processors first.
-        final List<String> command = Commands.java(Visitors.class.getName());
         command.add(0, "nice");
         command.addAll(KeeperRing.servers(options));
         final NodeProcess process = new NodeProcess(FIRST_PROCESS + lives.size(), command, ring.directory());
         lives.add(process);
         process.send(order);
+        return process;
+    }
+
+    /** One call loads the classes of the client, which would take far longer once the machine is busy. */
+    private NodeProcess startWithoutClients(final Ring ring) throws InterruptedException {
+        final NodeProcess process = start(ring, "COUNT");
+        process.await("PRESENT", 0);
         return process;
     }
 
@@ -119,8 +130,13 @@ public final class ClientsScenario extends Scenario {
     private void comeAndGo(final Ring ring) throws InterruptedException {
         final long formations = ring.formations();
         final int share = clients / processes;
-        for (int process = 0; process < processes; process++) {
-            start(ring, "VISIT " + share).await("CAME", share - 1);
+        final List<NodeProcess> visitors = new ArrayList<>();
+        while (visitors.size() < processes) {
+            visitors.add(startWithoutClients(ring));
+        }
+        for (final NodeProcess process : visitors) {
+            process.send("VISIT " + share);
+            process.await("ARRIVED", 0);
         }
         final double[] heapsMib = new double[PERIODS];
         for (int period = 0; period < PERIODS; period++) {
@@ -149,9 +165,10 @@ public final class ClientsScenario extends Scenario {
                         GROWTH_MAX_MIB);
     }
 
-    private void flood(final Ring ring) throws InterruptedException {
+    private void flood(final Ring ring, final NodeProcess greedy) throws InterruptedException {
         final long formations = ring.formations();
-        final NodeProcess greedy = start(ring, "FLOOD " + GREEDY_CLIENTS);
+        greedy.send("FLOOD " + GREEDY_CLIENTS);
+        greedy.await("ARRIVED", 0);
         greedy.await("WROTE", 0);
         final int before = Holding.of(reported("HELD")).size();
         TimeUnit.SECONDS.sleep(floodSeconds);

@@ -16,13 +16,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /** A process of {@link ClientsScenario}. Each of its clients has its own session, connections and threads. */
 public final class Visitors {
     private static final int LOCKS = 16;
     private static final int ARRIVAL_MS = 100;
+    private static final int ARRIVAL_LIMIT_S = 60;
     private static final int STAY_MAX_MS = 30_000;
     private static final int PAUSE_MAX_MS = 2_000;
     private static final int HOLD_MS = 20;
@@ -51,18 +54,30 @@ public final class Visitors {
         });
     }
 
+    /**
+     * Each client waits for the previous one to connect. Otherwise they pile up while a new JVM loads its classes, and
+     * their handshakes, all at once and in interpreted code, starve the clients of the other processes for seconds.
+     */
     private static void start(final int clients, final List<String> servers, final Visit visit)
             throws InterruptedException {
         for (int client = 0; client < clients; client++) {
-            new DaemonThreads("visitor").newThread(() -> repeat(servers, visit)).start();
+            final CountDownLatch arrived = new CountDownLatch(1);
+            new DaemonThreads("visitor")
+                    .newThread(() -> repeat(servers, visit, arrived))
+                    .start();
             Thread.sleep(ARRIVAL_MS);
+            if (!arrived.await(ARRIVAL_LIMIT_S, TimeUnit.SECONDS)) {
+                Child.report("FAILED a client has not connected within " + ARRIVAL_LIMIT_S + " s");
+            }
         }
+        Child.report("ARRIVED");
     }
 
-    private static void repeat(final List<String> servers, final Visit visit) {
+    private static void repeat(final List<String> servers, final Visit visit, final CountDownLatch arrived) {
         while (true) {
             try (TotemicClient client = Credentials.connect(servers)) {
                 Child.report("CAME");
+                arrived.countDown();
                 visit.make(client);
             } catch (final RuntimeException failure) {
                 Child.report("FAILED " + failure);
