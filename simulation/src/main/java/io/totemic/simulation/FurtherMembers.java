@@ -11,6 +11,8 @@ import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.MemberListener;
 import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
@@ -231,8 +233,20 @@ final class FurtherMembers {
         final int count = host.members.size();
         final Cpg.Join ofActor = Cpg.Join.of(group, member.recorder.narrow(), join.windowBytes(), joined);
         final int processId = count % 2 == 0 ? FIRST_PROCESS + count / 4 : 0;
-        cpg.tell(new Cpg.Join(group, ofActor.listener(), ofActor.owner(), join.windowBytes(), processId, joined));
+        final MemberListener listener = notingLeave(log, ofActor.listener());
+        cpg.tell(new Cpg.Join(group, listener, ofActor.owner(), join.windowBytes(), processId, joined));
         host.node.wake();
+    }
+
+    private static MemberListener notingLeave(final MemberLog log, final MemberListener mailbox) {
+        return events -> {
+            if (log.member() != null
+                    && events.get(events.size() - 1) instanceof MemberEvent.ConfigurationChanged last
+                    && last.left().containsKey(log.member())) {
+                log.leavePosted();
+            }
+            mailbox.onEvents(events);
+        };
     }
 
     private void leave(final Host host, final Member member) {

@@ -56,6 +56,11 @@ final class EveryProfileTest {
         assertPasses("rosters", 816692650865L, 3);
     }
 
+    @Test
+    void shouldAcceptALeaveThatIsStillInTheMailboxWhenItsNodeFails() {
+        assertPasses("errors", 267042414151L, 4);
+    }
+
     private static void assertPasses(final String profile, final long seed, final int nodes) {
         try (Simulation simulation = new Simulation()) {
             assertThat(simulation

@@ -74,6 +74,7 @@ public final class MemberLog {
     private boolean hasEnded;
     private long endedAtNs;
     private long leaveAnsweredAtNs = -1;
+    private boolean isLeavePostedBeforeAnswer;
     private boolean isEvicted;
     private boolean isClosed;
     private int capacityWaits;
@@ -156,6 +157,11 @@ public final class MemberLog {
         hasAskedToLeave = true;
     }
 
+    /** Notes that the member's own leave is in its mailbox, where it stays if the node fails at this moment. */
+    public void leavePosted() {
+        isLeavePostedBeforeAnswer |= leaveAnsweredAtNs < 0;
+    }
+
     /** Notes the virtual time at which the request to leave was answered. Only the first answer counts. */
     public void leaveAnswered(final long nowNs) {
         if (leaveAnsweredAtNs < 0) {
@@ -165,7 +171,7 @@ public final class MemberLog {
 
     /** Whether the request to leave was answered before the member was notified of its leave. */
     boolean isLeaveAnsweredEarly() {
-        return leaveAnsweredAtNs >= 0 && (!hasEnded || leaveAnsweredAtNs < endedAtNs);
+        return leaveAnsweredAtNs >= 0 && !isLeavePostedBeforeAnswer && (!hasEnded || leaveAnsweredAtNs < endedAtNs);
     }
 
     /** Whether the member has left at its own request, which was never answered. */

@@ -520,6 +520,12 @@ final class CheckersTest {
                     log.received(new Trace.ViewChanged(
                             Set.of(), new TreeMap<>(), new TreeMap<>(Map.of(FURTHER_1, ChangeReason.LEAVE)), 2));
                 }),
+                new Fault(Answers.class, "before it had left", t -> {
+                    final MemberLog log = t.further(P, FURTHER_1, RING_A);
+                    log.asksToLeave();
+                    log.leaveAnswered(1);
+                    log.leavePosted();
+                }),
                 new Fault(Answers.class, "received no answer to its leave", t -> {
                     final MemberLog log = t.further(P, FURTHER_1, RING_A);
                     log.asksToLeave();
