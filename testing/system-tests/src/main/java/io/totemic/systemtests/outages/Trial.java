@@ -13,8 +13,11 @@ import java.util.stream.IntStream;
 
 /** One fault and its repair, as a writer on a healthy host sees them. */
 final class Trial {
-    /** A pause takes so long, and a broken link at least: longer than etcd's election timeout can be. */
-    private static final long BRIEF_FAULT_MS = 2_000;
+    /** Longer than etcd's election timeout can be. */
+    private static final long PAUSE_MS = 2_000;
+
+    /** Longer than the default token timeout, because a majority goes on confirming writes until then. */
+    private static final long BROKEN_LINK_MS = 5_000;
 
     /** A sickness lasts so long: longer than an exclusion takes at the default timeouts. */
     static final long SICKNESS_MS = 15_000;
@@ -69,8 +72,10 @@ final class Trial {
         setFault(true);
         if (fault.isSickness()) {
             Thread.sleep(SICKNESS_MS);
-        } else if (!fault.movesLocks()) {
-            Thread.sleep(BRIEF_FAULT_MS);
+        } else if (fault == Fault.LINK) {
+            Thread.sleep(BROKEN_LINK_MS);
+        } else if (fault == Fault.PAUSE) {
+            Thread.sleep(PAUSE_MS);
         }
         if (fault != Fault.PAUSE && !fault.isSickness()) {
             awaitWrites();
