@@ -31,14 +31,20 @@ public final class ClientsScenario extends Scenario {
     private static final double GROWTH_MAX_MIB = 8;
     private static final Pattern HEAP_TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
 
+    /** Keepers and clients share the machine. With this many clients, their cold JVMs leave little of a core idle. */
+    private static final int CLIENTS_PER_CORE = 24;
+
+    private static final int DEFAULT_CLIENTS_MAX = 200;
+
     /** By default, a third of a client's handshake goes into a second key, which the keepers never use. */
     private static final String ONE_KEY_SHARE = "-Djdk.tls.namedGroups=x25519";
 
     @Mixin
     private RingOptions options;
 
-    @Option(names = "--clients", defaultValue = "200", description = "Clients at a time; by default ${DEFAULT-VALUE}.")
-    private int clients;
+    @Option(names = "--clients", description = "Clients at a time; on this machine, ${DEFAULT-VALUE} by default.")
+    private int clients =
+            Math.min(DEFAULT_CLIENTS_MAX, CLIENTS_PER_CORE * Runtime.getRuntime().availableProcessors());
 
     @Option(
             names = "--processes",
