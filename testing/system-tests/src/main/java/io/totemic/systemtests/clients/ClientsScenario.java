@@ -43,8 +43,8 @@ public final class ClientsScenario extends Scenario {
     private RingOptions options;
 
     @Option(names = "--clients", description = "Clients at a time; on this machine, ${DEFAULT-VALUE} by default.")
-    private int clients =
-            Math.min(DEFAULT_CLIENTS_MAX, CLIENTS_PER_CORE * Runtime.getRuntime().availableProcessors());
+    private int clients = Math.min(
+            DEFAULT_CLIENTS_MAX, CLIENTS_PER_CORE * Runtime.getRuntime().availableProcessors());
 
     @Option(
             names = "--processes",
