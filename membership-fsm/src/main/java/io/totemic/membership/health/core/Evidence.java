@@ -81,7 +81,7 @@ record Evidence(
             for (final NodeId member : members) {
                 final Symptom symptom = reports.get(member)
                         .getOrDefault(stranger, reports.get(stranger).get(member));
-                if (symptom != null) {
+                if (symptom != null && !isLossOfOneNode(member, stranger)) {
                     strangers.putIfAbsent(stranger, symptom);
                 }
             }

@@ -16,6 +16,7 @@ import io.totemic.protocol.TieBreaker;
 import io.totemic.protocol.message.Beacon;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,7 @@ class HealthCheckTest {
     private final TreeMap<Long, List<Arrival>> network = new TreeMap<>();
     private final TreeSet<String> verdicts = new TreeSet<>();
     private NodeSet members = ALL;
+    private NodeSet strangers = NodeSet.EMPTY;
     private NodeSet keptOutByOne = NodeSet.EMPTY;
     private PrimaryRule rule = PrimaryRule.QUORATE;
     private String faults = "";
@@ -186,6 +188,27 @@ class HealthCheckTest {
         assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
     }
 
+    @ParameterizedTest
+    @CsvSource({"LOSSY, false, -", "LOSSY, true, 5", "TOKENS_LOST, false, 5"})
+    void shouldNotTurnAwayAJoiningNodeForNoticingTheLossOfAMember(
+            final Symptom symptom, final boolean isMutual, final String suspected) {
+        final NodeId member = NodeId.of(1);
+        final NodeId joining = NodeId.of(5);
+        final TreeMap<NodeId, SortedMap<NodeId, Symptom>> reports = new TreeMap<>();
+        ALL.forEach(node -> reports.put(node, new TreeMap<>()));
+        reports.get(joining).put(member, symptom);
+        if (isMutual) {
+            reports.get(member).put(joining, symptom);
+        }
+        members = nodes("1234");
+        strangers = NodeSet.of(joining);
+
+        final Evidence evidence =
+                new Evidence(NodeId.of(2), outline(NodeId.of(2)), reports, new TreeMap<>(), new TreeMap<>());
+
+        assertThat(NodeSet.copyOf(evidence.suspected().keySet())).isEqualTo(nodes(suspected));
+    }
+
     private void keepFiveOut() {
         begin("1234>5:DATA:lost");
         run(1300);
@@ -209,7 +232,8 @@ class HealthCheckTest {
 
     private RingOutline outline(final NodeId node) {
         final NodeSet ring = members.contains(node) ? members : NodeSet.of(node);
-        return new RingOutline(ring, ring, NodeSet.EMPTY, ALL.minus(node), ALL.size(), rule, true, false);
+        return new RingOutline(
+                ring, ring.plus(strangers), NodeSet.EMPTY, ALL.minus(node), ALL.size(), rule, true, false);
     }
 
     private void run(final long ms) {
