@@ -13,4 +13,20 @@ package io.totemic.totem.core;
  * @param isHoldCancelledOnRetransmit whether the token is not held while frames are retransmitted
  */
 public record LossLimits(
-        int missCountConst, int failRecvConst, int seqnoUnchangedConst, boolean isHoldCancelledOnRetransmit) {}
+        int missCountConst, int failRecvConst, int seqnoUnchangedConst, boolean isHoldCancelledOnRetransmit) {
+
+    /** A retransmission can be lost too, so one request without an answer proves little. */
+    private static final int REQUESTS_FOR_REPAIR = 3;
+
+    /**
+     * The token visits during which a missing frame may still be repaired in the usual way. The first visit is extra,
+     * because a frame may travel behind its token.
+     */
+    long repairVisits() {
+        final long oneRequest = 1L + missCountConst;
+        final long allRequests = 1L + (long) REQUESTS_FOR_REPAIR * missCountConst;
+        // Once the token is held, nodes that miss the same frame would finish their counts far apart.
+        final long beforeHold = seqnoUnchangedConst - 1L;
+        return Math.max(oneRequest, Math.min(allRequests, beforeHold));
+    }
+}

@@ -23,7 +23,7 @@ public final class StallWatch {
      *
      * @param sinceNs when the ring last made progress; {@code Deadlines.NONE} if it makes progress now
      * @param missingSinceNs since when this node has been missing the same message; {@code Deadlines.NONE} if it misses
-     *     none
+     *     none, or has not yet requested the message often enough
      * @param aru up to which this node has received all messages
      */
     public record Report(RingId ringId, long sinceNs, long missingSinceNs, int aru) {}
@@ -35,6 +35,8 @@ public final class StallWatch {
     private long behindSinceNs = Deadlines.NONE;
     private int ownAru;
     private long missingSinceNs = Deadlines.NONE;
+    private long missingVisits;
+    private boolean hasRepairFailed;
     private long reportedSinceNs;
     private long reportedMissingSinceNs;
 
@@ -59,13 +61,21 @@ public final class StallWatch {
         ringId = null;
     }
 
-    /** A token has arrived, and the next one is due at {@code nextDueNs}, which is later if the token will be held. */
-    void onToken(final TokenArrival arrival, final long nextDueNs, final long nowNs) {
+    /**
+     * A token has arrived, and the next one is due at {@code nextDueNs}, which is later if the token will be held.
+     *
+     * @param repairVisits on how many visits a message may be missing before that is reported. Time alone does not
+     *     tell, because only the token can request a message, and the token may be slow or lost.
+     */
+    void onToken(final TokenArrival arrival, final long repairVisits, final long nextDueNs, final long nowNs) {
         final OrfToken token = arrival.token();
         tokenDueNs = nextDueNs;
         if (isSynchronised) {
             behindSinceNs = since(behindSinceNs, aru, token.aru(), token.seq(), nowNs);
         }
+        final boolean isSameMissing = missingSinceNs != Deadlines.NONE && arrival.trackerAru() == ownAru;
+        missingVisits = isSameMissing ? missingVisits + 1 : 1;
+        hasRepairFailed = missingVisits > repairVisits;
         missingSinceNs = since(missingSinceNs, ownAru, arrival.trackerAru(), token.seq(), nowNs);
         aru = token.aru();
         ownAru = arrival.trackerAru();
@@ -90,7 +100,7 @@ public final class StallWatch {
         }
         final long sinceNs = isSynchronised ? reportable(Math.min(tokenDueNs, behindSinceNs), nowNs) : behindSinceNs;
         final long missingNs =
-                sinceNs == Deadlines.NONE || nowNs >= excusedNs() ? Deadlines.NONE : reportable(missingSinceNs, nowNs);
+                sinceNs == Deadlines.NONE || !hasRepairFailed ? Deadlines.NONE : reportable(missingSinceNs, nowNs);
         if (sinceNs == reportedSinceNs && missingNs == reportedMissingSinceNs) {
             return null;
         }
@@ -99,25 +109,12 @@ public final class StallWatch {
         return new Report(ringId, sinceNs, missingNs, ownAru);
     }
 
-    /**
-     * Only the token can ask for a missing message. From this time on, the token has been away for longer than it has
-     * asked, so the message is missing because the token is.
-     */
-    private long excusedNs() {
-        return missingSinceNs == Deadlines.NONE
-                ? Deadlines.NONE
-                : tokenDueNs + Math.max(0, tokenDueNs - missingSinceNs) + REPORT_AFTER_NS;
-    }
-
     private static long reportable(final long sinceNs, final long nowNs) {
         return sinceNs <= nowNs - REPORT_AFTER_NS ? sinceNs : Deadlines.NONE;
     }
 
     /** When to call {@link #poll} if no token arrives. */
     public long nextNs() {
-        if (ringId != null && reportedMissingSinceNs != Deadlines.NONE) {
-            return excusedNs();
-        }
         return ringId == null || reportedSinceNs != Deadlines.NONE
                 ? Deadlines.NONE
                 : Math.min(tokenDueNs, behindSinceNs) + REPORT_AFTER_NS;

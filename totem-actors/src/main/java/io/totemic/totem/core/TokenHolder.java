@@ -165,7 +165,8 @@ public final class TokenHolder {
         ring.sequencing.onToken(arrival, nowNs);
         new TokenVisit(this, arrival, nowNs, out).run();
         final long restNs = arrival.token().isReserved() ? ring.sequencing.restNs() : 0;
-        stalls.onToken(arrival, nowNs + (ring.isIdle(nowNs) ? settings.timers().holdNs() : restNs), nowNs);
+        final long nextDueNs = nowNs + (ring.isIdle(nowNs) ? settings.timers().holdNs() : restNs);
+        stalls.onToken(arrival, settings.loss().repairVisits(), nextDueNs, nowNs);
     }
 
     /** The tracker has seen forwards of this node numbered or confirmed. */

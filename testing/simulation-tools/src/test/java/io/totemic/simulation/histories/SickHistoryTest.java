@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a few seeds of the liveness check; {@code ./totemic explore} runs many. */
-@Tag("virtual")
 @Tag("full")
 @Tag("virtual")
 class SickHistoryTest {
@@ -88,6 +87,18 @@ class SickHistoryTest {
     @Test
     void shouldNotBlameTheFirstNodeThatNoticesLoss() {
         assertThat(violationsOf(958712336293L, 1)).isEmpty();
+    }
+
+    /** A distant node slowed the token, and healthy nodes were banned before they had requested a lost frame. */
+    @Test
+    void shouldLetASlowRingRepairALostFrame() {
+        assertThat(violationsOf(96271455453L, 1)).isEmpty();
+    }
+
+    /** The token was held, and a node that had requested a frame in vain no longer reported it as missing. */
+    @Test
+    void shouldFindLostLongFramesWhileTheTokenIsHeld() {
+        assertThat(violationsOf(85527466255L, 1)).isEmpty();
     }
 
     @Test

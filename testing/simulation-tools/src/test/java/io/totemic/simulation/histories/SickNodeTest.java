@@ -115,6 +115,22 @@ class SickNodeTest {
             nodes = 3,
             seeds = 2,
             totem = {TOKEN, COEFFICIENT, SILENCE})
+    void shouldKeepANodeThatLosesAFrameWhileAnotherIsFarAway(final SimulatedCluster given) {
+        start(given, 1, 2, 3);
+        delay(3, 135);
+        service.runFor(A_WHILE);
+        cluster.act(new Action.Degrade(nodes(1), nodes(2), List.of(FrameStream.DATA), LOST));
+        cluster.act(new Action.Send(NodeId.of(1), 1, 100));
+        service.runFor(Duration.ofMillis(600));
+        cluster.degrade(nodes(1), nodes(2), LinkConditions.CALM);
+        service.runFor(A_WHILE);
+        assertThat(service.exclusions()).isEmpty();
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 2,
+            totem = {TOKEN, COEFFICIENT, SILENCE})
     void shouldLeaveOutANodeThatReceivesNoData(final SimulatedCluster given) {
         start(given, 1, 2);
         cluster.act(new Action.Degrade(nodes(1, 2), nodes(3), List.of(FrameStream.DATA), LOST));
