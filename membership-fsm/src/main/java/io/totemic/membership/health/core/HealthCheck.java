@@ -25,7 +25,8 @@ import java.util.TreeMap;
  * QUIET        none of the following holds                 no beacons        nobody
  * ANSWERING    a witness asks                              nothing           as a witness does
  * WITNESSING   a node that guards or examines asks         answers           a sick member that does harm: it ends
- *                                                                            rings, or keeps a healthy node out
+ *                                                                            rings, delays messages, or keeps a
+ *                                                                            healthy node out
  * GUARDING     this node is sick, or keeps out a sick one  witnesses         as a witness does
  * EXAMINING    the ring has made no progress for a third   witnesses         every sick candidate, or else the best
  *              of the deadline                                               guess
@@ -308,7 +309,9 @@ public final class HealthCheck {
             culprits.entrySet()
                     .removeIf(each -> each.getValue() == Symptom.RING_NOT_STORED && outdated.contains(each.getKey()));
         }
-        if (state != State.EXAMINING && ring.isMajority(ring.members()) && !evidence.isHealthyNodeOutside()) {
+        // A steady flow of late messages keeps the aru moving, and yet delays every delivery.
+        final boolean isHeldUp = state == State.EXAMINING || own.hasMissedDataLately(timers, nowNs);
+        if (!isHeldUp && ring.isMajority(ring.members()) && !evidence.isHealthyNodeOutside()) {
             // A sick member that does no harm to a serving ring may stay.
             culprits.values().removeIf(symptom -> symptom != Symptom.ENDS_RINGS);
         }

@@ -18,6 +18,7 @@ final class OwnHealth {
 
     private long diskSinceNs = Deadlines.NONE;
     private long missingSinceNs = Deadlines.NONE;
+    private long lastMissedNs = PeerHealth.NEVER_NS;
     private int aru;
     private int ringsEnded;
     private long ringEndedNs = PeerHealth.NEVER_NS;
@@ -30,6 +31,14 @@ final class OwnHealth {
     void onMissingData(final long sinceNs, final int newAru) {
         missingSinceNs = sinceNs;
         aru = newAru;
+        if (sinceNs != Deadlines.NONE) {
+            lastMissedNs = sinceNs;
+        }
+    }
+
+    /** Whether this node has begun to miss a message within the last deadline, even if it has arrived since. */
+    boolean hasMissedDataLately(final HealthTimers timers, final long nowNs) {
+        return nowNs - lastMissedNs < timers.deadlineNs();
     }
 
     int aru() {

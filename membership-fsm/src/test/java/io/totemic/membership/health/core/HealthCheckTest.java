@@ -209,6 +209,21 @@ class HealthCheckTest {
         assertThat(NodeSet.copyOf(evidence.suspected().keySet())).isEqualTo(nodes(suspected));
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 5 LATE", "false, ''"})
+    void shouldExcludeALateMemberOfAMovingRingOnlyIfMessagesAreMissed(final boolean isMissed, final String excluded) {
+        begin("5>1234:DATA:500");
+        run(1000);
+        if (isMissed) {
+            checks.values().forEach(check -> check.onMissingData(900 * MS, 7));
+        }
+        checks.values().forEach(HealthCheck::onProgress);
+
+        run(2000);
+
+        assertThat(String.join(", ", verdicts)).isEqualTo(excluded);
+    }
+
     private void keepFiveOut() {
         begin("1234>5:DATA:lost");
         run(1300);

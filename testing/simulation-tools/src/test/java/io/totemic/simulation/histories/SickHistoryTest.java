@@ -101,6 +101,12 @@ class SickHistoryTest {
         assertThat(violationsOf(85527466255L, 1)).isEmpty();
     }
 
+    /** The data of a node arrived a second late, but so steadily that the ring never stood still for long. */
+    @Test
+    void shouldExcludeANodeWhoseLateDataKeepsTheRingMoving() {
+        assertThat(violationsOf(357616421220L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
