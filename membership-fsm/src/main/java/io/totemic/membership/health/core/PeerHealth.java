@@ -62,10 +62,7 @@ final class PeerHealth {
     }
 
     void onBeacon(final Beacon beacon, final NodeId self, final HealthTimers timers, final long nowNs) {
-        if (nowNs - excusedUntilNs >= timers.deadlineNs() && !isHeard(timers.deadlineNs(), nowNs)) {
-            // The node is back. What it has missed while it was away says nothing about its streams.
-            excuse(nowNs);
-        }
+        excuseAbsence(timers, nowNs);
         final Path path = paths.get(beacon.channel());
         final int lost = path.receivedNs == NEVER_NS ? 0 : beacon.number() - path.receivedNumber - 1;
         if (lost < 0 && nowNs - path.receivedNs < timers.recentNs()) {
@@ -101,6 +98,18 @@ final class PeerHealth {
                     path.timelyNs = nowNs;
                 }
             }
+        }
+    }
+
+    /** If the peer is back after an absence, what it has missed meanwhile says nothing about its streams. */
+    private void excuseAbsence(final HealthTimers timers, final long nowNs) {
+        final long absentNs = nowNs - Math.max(excusedUntilNs, latest(path -> path.receivedNs));
+        if (absentNs >= timers.patienceNs()) {
+            excuse(nowNs);
+        } else if (absentNs >= timers.deadlineNs()) {
+            // The first beacon over a very slow link looks like a return too. The peer therefore gets only one more
+            // deadline to answer in time, and not the whole patience again.
+            excuse(nowNs + timers.deadlineNs() - timers.patienceNs());
         }
     }
 

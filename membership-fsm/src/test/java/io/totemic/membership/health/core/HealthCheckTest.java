@@ -94,6 +94,32 @@ class HealthCheckTest {
         assertThat(verdicts).containsExactly("5 SILENT");
     }
 
+    /** Without silence, a late node has 4/3 of the token timeout and the consensus timeout, which makes 7.6 s. */
+    @ParameterizedTest
+    @CsvSource({"1500", "3300"})
+    void shouldExcludeALateNodeAtItsDeadlineEvenIfItSeemedAbsentAtFirst(final int delayMs) {
+        begin("5>1234:ALL:" + delayMs);
+        checks.values().forEach(check -> check.onTimers(timers(0)));
+
+        run(7500);
+        assertThat(verdicts).as("before the deadline").isEmpty();
+        run(600);
+
+        assertThat(verdicts).containsExactly("5 LATE");
+    }
+
+    @Test
+    void shouldGiveANodeThatReturnsJustBeforeItsDeadlineTimeToCatchUp() {
+        begin("5>1234:ALL:lost");
+        checks.values().forEach(check -> check.onTimers(timers(0)));
+        run(6000);
+
+        faults = "5>1234:ALL:1200";
+        run(3000);
+
+        assertThat(verdicts).isEmpty();
+    }
+
     @Test
     void shouldKeepACulpritOutUntilItHasBeenFitForTheDeadline() {
         keepFiveOut();

@@ -107,6 +107,13 @@ class SickHistoryTest {
         assertThat(violationsOf(357616421220L, 1)).isEmpty();
     }
 
+    /** A link was so slow that its first beacon looked like a return, which started the node's deadline anew. */
+    @Test
+    void shouldNotTakeAVeryLateNodeForOneThatHasReturned() {
+        assertThat(violationsOf(790884898086L, 1)).isEmpty();
+        assertThat(violationsOf(754443502498L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
