@@ -106,7 +106,16 @@ final class Accusations {
 
     /** A node that loses most of its frames can look like one broken link, and the other end must not pay for that. */
     private boolean isToBlame(final NodeSet end, final NodeSet link) {
-        return end.isSubsetOf(link) && link.minus(end).and(unsteady).isEmpty();
+        final NodeSet doubtful = unsteady.plus(missedByBystandersOf(link));
+        return end.isSubsetOf(link) && link.minus(end).and(doubtful).isEmpty();
+    }
+
+    /** The nodes that members outside this link find late. A member that misses this node too is not believed. */
+    private NodeSet missedByBystandersOf(final NodeSet link) {
+        return reporters.minus(link).asList().stream()
+                .map(member -> reports.get(member).late())
+                .filter(late -> !late.contains(self))
+                .reduce(NodeSet.EMPTY, NodeSet::plus);
     }
 
     private boolean canSpare(final NodeSet nodes, final PrimaryRule rule) {

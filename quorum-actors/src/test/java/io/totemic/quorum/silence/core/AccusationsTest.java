@@ -29,6 +29,9 @@ class AccusationsTest {
             of a link, the higher end goes | 123     | 1:-:-:- 2:3:3:- 3:2:2:-                 | BROKEN_LINK 3 | 3
             not if it is only late         | 123     | 1:-:-:- 2:3:-:- 3:2:-:-                 | none          | 3
             not if an end misses all       | 1234    | 1:-:-:- 2:134:134:- 4:2:2:-             | none          | -
+            not if others miss the lower   | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:2:-:-         | none          | 3
+            unless they miss this node too | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:12:-:-        | BROKEN_LINK 3 | 3
+            others may miss the higher end | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:3:-:-         | BROKEN_LINK 3 | 3
             of two, the common end goes    | 12345   | 1:-:-:- 2:34:34:- 3:2:2:- 4:2:2:-       | BROKEN_LINK 2 | 2
             not with unrelated links       | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:5:5:- 5:4:4:- | none          | 2345
             a majority bans a node         | 123     | 1:-:-:3 2:-:-:3                         | STALLING 3    | -

@@ -114,6 +114,12 @@ class SickHistoryTest {
         assertThat(violationsOf(754443502498L, 1)).isEmpty();
     }
 
+    /** Three members missed a lossy node. The fourth heard it by chance, and blamed one of the three. */
+    @Test
+    void shouldNotSeeOneBrokenLinkWhereSeveralMembersMissANode() {
+        assertThat(violationsOf(347237862549L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
