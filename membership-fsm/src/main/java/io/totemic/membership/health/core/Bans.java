@@ -24,7 +24,11 @@ final class Bans {
     /** A failed return costs several deadlines. With a shorter ban, the ring would hardly serve between two of them. */
     private static final int DEADLINES_AT_FIRST = 10;
 
-    private record Ban(Symptom symptom, long lengthNs, long untilNs) {}
+    private record Ban(Symptom symptom, long lengthNs, long sinceNs, long untilNs) {
+        Ban until(final long endNs) {
+            return new Ban(symptom, lengthNs, sinceNs, Math.min(endNs, sinceNs + 2 * lengthNs));
+        }
+    }
 
     private final TreeMap<NodeId, Ban> bans = new TreeMap<>();
 
@@ -34,14 +38,21 @@ final class Bans {
         final boolean isForgiven = last == null || nowNs - last.untilNs > LONGEST_NS;
         final long firstNs = Math.max(SHORTEST_NS, DEADLINES_AT_FIRST * timers.deadlineNs());
         final long lengthNs = Math.min(isForgiven ? firstNs : 2 * last.lengthNs, LONGEST_NS);
-        bans.put(culprit.node(), new Ban(culprit.symptom(), lengthNs, nowNs + lengthNs));
+        bans.put(culprit.node(), new Ban(culprit.symptom(), lengthNs, nowNs, nowNs + lengthNs));
         return lengthNs;
+    }
+
+    /**
+     * Adds a time in which the ring stands still to the bans in force, until they are twice as long. Otherwise a ban
+     * could end before a slow ring has begun to serve.
+     */
+    void prolong(final long stalledNs, final long nowNs) {
+        bans.replaceAll((node, ban) -> nowNs < ban.untilNs ? ban.until(ban.untilNs + stalledNs) : ban);
     }
 
     /** Ends the bans of these nodes. A later ban is still longer. */
     void lift(final Predicate<NodeId> isLifted, final long nowNs) {
-        bans.replaceAll((node, ban) ->
-                isLifted.test(node) ? new Ban(ban.symptom, ban.lengthNs, Math.min(ban.untilNs, nowNs)) : ban);
+        bans.replaceAll((node, ban) -> isLifted.test(node) ? ban.until(Math.min(ban.untilNs, nowNs)) : ban);
     }
 
     SortedMap<NodeId, Symptom> inForce(final long nowNs) {

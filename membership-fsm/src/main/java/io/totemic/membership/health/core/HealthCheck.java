@@ -134,9 +134,11 @@ public final class HealthCheck {
 
     /** Absent nodes are needed. Those that are only late or banned may return; the others would stop the ring. */
     public void onReadmit(final long nowNs) {
-        bans.lift(node -> true, nowNs);
-        if (!keptOut.isEmpty()) {
-            needed = needed.plus(NodeSet.copyOf(keptOut.keySet()));
+        // A member that is just being excluded is not meant: the caller has not yet tried to do without it.
+        bans.lift(node -> !ring.members().contains(node), nowNs);
+        final NodeSet absent = NodeSet.copyOf(keptOut.keySet()).minus(ring.members());
+        if (!absent.isEmpty()) {
+            needed = needed.plus(absent);
             neededUntilNs = nowNs + NEEDED_NS;
         }
     }
@@ -183,6 +185,9 @@ public final class HealthCheck {
                 peers.values().forEach(peer -> peer.excuse(nowNs));
             }
             beaconNs = nowNs + intervalNs(nowNs);
+            if (state == State.EXAMINING) {
+                bans.prolong(beaconNs - nowNs, nowNs);
+            }
             peers.keySet().removeIf(node -> !ring.peers().contains(node));
             ring.peers().forEach(node -> peer(node, nowNs));
             judge(nowNs, out);

@@ -120,6 +120,18 @@ class SickHistoryTest {
         assertThat(violationsOf(347237862549L, 1)).isEmpty();
     }
 
+    /** The replicas of a slow ring asked for absent nodes, which called back a member that was just being excluded. */
+    @Test
+    void shouldNotCallBackANodeBeforeTheRingHasTriedToDoWithoutIt() {
+        assertThat(violationsOf(254467688152L, 1)).isEmpty();
+    }
+
+    /** A distant node slowed each change of the ring so much that a ban ended before the map served again. */
+    @Test
+    void shouldNotUseUpABanWhileTheRingStandsStill() {
+        assertThat(violationsOf(405795087159L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
