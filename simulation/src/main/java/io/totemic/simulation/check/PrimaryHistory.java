@@ -102,6 +102,7 @@ final class PrimaryHistory {
                 }
             }
         }
+        trace.quorum().ringsOfUnlistedNodes().forEach(ringId -> quorate.remove(rings.get(ringId)));
         return quorate;
     }
 

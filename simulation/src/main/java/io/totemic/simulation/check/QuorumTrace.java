@@ -230,6 +230,38 @@ public final class QuorumTrace {
         return hasChangingRosters && roster.number() == 1 && !settled.isEmpty() && !settled.contains(roster.cluster());
     }
 
+    /**
+     * The rings on which only nodes that no earlier cluster has listed propose a cluster of their own. That happens if
+     * an operator replaces most hosts while the cluster is stopped. Such nodes cannot know of the earlier rings.
+     */
+    Set<RingId> ringsOfUnlistedNodes() {
+        if (!hasChangingRosters) {
+            return Set.of();
+        }
+        final List<Reported> quorate = received.values().stream()
+                .flatMap(List::stream)
+                .filter(Reported::isQuorate)
+                .toList();
+        return quorate.stream()
+                .filter(each -> isOfUnlistedNodes(each, quorate))
+                .map(Reported::ringId)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isOfUnlistedNodes(final Reported report, final List<Reported> all) {
+        final AgreedRoster roster = report.status().roster();
+        if (roster.number() != 1 || roster.isSettled()) {
+            return false;
+        }
+        final NodeSet listed = all.stream()
+                .filter(each -> each.atNs() < report.atNs())
+                .map(each -> each.status().roster())
+                .filter(earlier -> !earlier.cluster().equals(roster.cluster()))
+                .map(AgreedRoster::nodes)
+                .reduce(NodeSet.EMPTY, NodeSet::plus);
+        return !listed.isEmpty() && listed.and(report.status().members()).isEmpty();
+    }
+
     /** Whether this explanation rules out that another ring has a majority. */
     boolean isMajority(final QuorumExplanation explanation) {
         if (hasChangingRosters) {

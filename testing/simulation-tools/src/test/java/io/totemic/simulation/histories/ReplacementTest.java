@@ -106,6 +106,15 @@ final class ReplacementTest {
         });
     }
 
+    /** Two of three hosts are replaced, and the empty nodes meet each other before they meet the survivor. */
+    @Test
+    void shouldLetAMajorityOfNewNodesBeginAClusterIfTheOldOneHasNoData() {
+        Histories.drawn(HistoryKind.REPLACEMENTS, OptionalInt.empty()).run(208309744996L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     private static List<Integer> nodes(final String digits) {
         return digits.chars().mapToObj(digit -> digit - '0').toList();
     }
