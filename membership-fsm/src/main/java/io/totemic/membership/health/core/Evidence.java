@@ -137,6 +137,16 @@ record Evidence(
         return found;
     }
 
+    /**
+     * Whether all candidates but a single suspect miss the same message. The suspect must have sent that message, so no
+     * report that is on its way can put the blame elsewhere.
+     */
+    boolean isSenderOfMissingData(final NodeSet suspects) {
+        return suspects.size() == 1
+                && stuckAt.containsKey(self)
+                && suspects.equals(NodeSet.copyOf(causeOfMissingData().keySet()));
+    }
+
     /** With no majority to ask, the nodes with which this node cannot form a ring. */
     SortedMap<NodeId, Symptom> lastResort() {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>(own());

@@ -330,7 +330,9 @@ public final class HealthCheck {
             suspected = NodeSet.copyOf(guess.keySet());
             suspectedSinceNs = nowNs;
         }
-        if (nowNs - suspectedSinceNs >= timers.roundTripNs()) {
+        // A node that is joining waits in any case. If it acted before the members, they would give it up instead.
+        final boolean isProven = ring.isMajority(ring.members()) && evidence.isSenderOfMissingData(suspected);
+        if (isProven || nowNs - suspectedSinceNs >= timers.roundTripNs()) {
             culprits.putAll(guess);
         }
         return culprits;

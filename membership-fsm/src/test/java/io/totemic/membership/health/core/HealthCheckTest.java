@@ -250,6 +250,21 @@ class HealthCheckTest {
         assertThat(String.join(", ", verdicts)).isEqualTo(excluded);
     }
 
+    /** The deadline for a message is 900 ms, and it takes another 300 ms to confirm a guess. */
+    @ParameterizedTest
+    @CsvSource({"1234, 900, 5 DATA_LOST", "5, 1200, 5 DATA_LOST", "123, 1200, '4 DATA_LOST, 5 DATA_LOST'"})
+    void shouldWaitForFurtherReportsUnlessAllButOneMissAMessage(
+            final String missing, final long waitMs, final String excluded) {
+        begin("5>1234:DATA:1");
+        nodes(missing).forEach(node -> checks.get(node).onMissingData(0, 7));
+
+        run(waitMs);
+        assertThat(verdicts).isEmpty();
+
+        run(200);
+        assertThat(String.join(", ", verdicts)).isEqualTo(excluded);
+    }
+
     private void keepFiveOut() {
         begin("1234>5:DATA:lost");
         run(1300);

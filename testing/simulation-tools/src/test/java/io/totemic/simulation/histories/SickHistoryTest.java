@@ -132,6 +132,20 @@ class SickHistoryTest {
         assertThat(violationsOf(405795087159L, 1)).isEmpty();
     }
 
+    /** A node could not send long frames, and first needed one for the ring that followed a cut or a restart. */
+    @Test
+    void shouldExcludeTheSenderOfAMessageAsSoonAsAllOthersReportItMissing() {
+        assertThat(violationsOf(819380707801L, 1)).isEmpty();
+        assertThat(violationsOf(313235936069L, 1)).isEmpty();
+    }
+
+    /** These histories fail if the restarted node excludes the sick one before the healthy member does. */
+    @Test
+    void shouldLetARestartedNodeJoinTheHealthyOneOfTwoMembers() {
+        assertThat(violationsOf(772300990308L, 1)).isEmpty();
+        assertThat(violationsOf(661200451282L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
