@@ -160,7 +160,9 @@ public record StoredState(
             write(file.toString(), file::migrate);
         }
         if (found.record().isPresent()
-                && (found.condition() == FileCondition.UNCHECKED || ofMarker != FileCondition.INTACT)) {
+                && (found.condition() == FileCondition.UNCHECKED
+                        || ofMarker != FileCondition.INTACT
+                        || !roster.isMarked(found.record().get()))) {
             write(roster.toString(), () -> roster.write(found.record().get(), found.clusterName()));
         }
         final LivesFile.Found lived = lives.read();

@@ -110,6 +110,23 @@ final class StoredStateTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"7, 4", "9, 5"})
+    void shouldNoticeAnOldRosterAlthoughTheMarkerHadLaggedBehind(final long cluster, final long number)
+            throws IOException {
+        final StateFiles files = StateFiles.in(directory);
+        final RosterFile roster = new RosterFile(files, SELF);
+        roster.write(new RosterRecord(4, RECORD.agreed(), Optional.empty(), RECORD.identity()), "shop");
+        final byte[] old = files.read(roster.name()).orElseThrow();
+        roster.write(RECORD, "shop");
+        roster.mark(new ClusterId(cluster), number);
+        assertThat(open(files).rosters().load()).contains(RECORD);
+
+        files.write(roster.name(), old);
+
+        assertThat(open(files).rosters().lost()).contains(new LostRoster(new ClusterId(7), 5));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "07ad07c,0",
         "07ad07c,1",

@@ -132,6 +132,15 @@ public record RosterFile(StateFiles files, NodeId node) {
         mark(identity.cluster(), record.number());
     }
 
+    /** Whether the marker names this record. It lags behind if the node was killed between the two writes. */
+    public boolean isMarked(final RosterRecord record) {
+        return marker().read()
+                .filter(marked ->
+                        marked.getLong(0) == record.identity().cluster().bits()
+                                && marked.getLong(Long.BYTES) == record.number())
+                .isPresent();
+    }
+
     /** Notes that this node has had the roster with this number. */
     public void mark(final ClusterId cluster, final long number) throws IOException {
         marker().write(content -> content.putLong(cluster.bits()).putLong(number));

@@ -83,6 +83,14 @@ final class PeopleHistoryTest {
         assertPasses(64121440218L);
     }
 
+    /** A node was given an old copy of {@code cluster_N}, and after its next start an old copy of {@code roster_N}. */
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldNoticeAnOldRosterAfterAnOldMarker() {
+        assertPasses(173814128054L);
+    }
+
     private static void assertPasses(final long seed) {
         final List<String> violations = new ArrayList<>();
         Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(seed, 1, outcome -> {
