@@ -8,10 +8,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Looks for an order of a history's operations in which a single client could have received the same answers, and in
@@ -35,7 +35,7 @@ public final class LinearizabilityChecker<S, I, O> {
         this.model = model;
     }
 
-    private record Visited(BitSet done, Object state, int succession) {}
+    private record Visited(BitSet answered, Object state, int succession) {}
 
     private static final class Frame<S> {
         private final S state;
@@ -66,7 +66,7 @@ public final class LinearizabilityChecker<S, I, O> {
                 return null;
             }
             if (isFound == null) {
-                break;
+                return "the search was given up after " + STATES_MAX + " states; so far it is " + search.mistake();
             }
         }
         return search.mistake();
@@ -77,7 +77,12 @@ public final class LinearizabilityChecker<S, I, O> {
         private final int successionMax;
         private final int answered;
         private final BitSet done = new BitSet();
-        private final Set<Visited> visited = new HashSet<>();
+        private final BitSet withoutAnswer = new BitSet();
+
+        /** For each position, the sets of unanswered operations that were used to reach it. */
+        private final Map<Visited, List<BitSet>> visited = new HashMap<>();
+
+        private int states;
         private int doneAnswered;
         private int bestAnswered = -1;
         private BitSet best = new BitSet();
@@ -88,6 +93,9 @@ public final class LinearizabilityChecker<S, I, O> {
             this.operations = operations;
             this.successionMax = successionMax;
             answered = (int) operations.stream().filter(Operation::isAnswered).count();
+            for (int i = 0; i < operations.size(); i++) {
+                withoutAnswer.set(i, !operations.get(i).isAnswered());
+            }
         }
 
         /** Whether there is an order; null if the search was given up. */
@@ -114,7 +122,7 @@ public final class LinearizabilityChecker<S, I, O> {
                 if (after != null) {
                     stack.push(after);
                 }
-                if (visited.size() > STATES_MAX) {
+                if (states > STATES_MAX) {
                     return null;
                 }
             }
@@ -135,12 +143,30 @@ public final class LinearizabilityChecker<S, I, O> {
                 return null;
             }
             done.set(candidate);
-            if (!visited.add(new Visited((BitSet) done.clone(), state, succession))) {
+            if (!visit(state, succession)) {
                 done.clear(candidate);
                 return null;
             }
             doneAnswered += operation.isAnswered() ? 1 : 0;
             return new Frame<>(state, succession, candidate, candidates());
+        }
+
+        /** Returns false if this position was tried before with at least the same unanswered operations to spare. */
+        private boolean visit(final S state, final int succession) {
+            final BitSet position = (BitSet) done.clone();
+            position.andNot(withoutAnswer);
+            final BitSet spare = (BitSet) withoutAnswer.clone();
+            spare.andNot(done);
+            final List<BitSet> earlier =
+                    visited.computeIfAbsent(new Visited(position, state, succession), first -> new ArrayList<>(1));
+            if (earlier.stream().anyMatch(used -> !used.intersects(spare))) {
+                return false;
+            }
+            final BitSet used = (BitSet) withoutAnswer.clone();
+            used.and(done);
+            earlier.add(used);
+            states++;
+            return true;
         }
 
         private void takeBack(final int chosen) {

@@ -13,6 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.histories.MapMachine.Change;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LinearizabilityCheckerTest {
@@ -56,6 +58,17 @@ final class LinearizabilityCheckerTest {
         answered(5, 15, ADD, 0, 1, 0);
 
         assertThat(mistake()).contains("not linearizable");
+    }
+
+    /** Two calls lasted for three seconds, and 22 others had no answer. */
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldFindTheOrderOfLongCallsAmongManyUnansweredOnes() {
+        Histories.drawn(HistoryKind.KEPT_DURABLE, OptionalInt.empty()).run(839416777610L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
     }
 
     @Test
