@@ -5,6 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.TotemicNode;
+import io.totemic.lock.core.RoundProbe;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Absences;
 import io.totemic.replicated.Observation;
@@ -44,10 +45,18 @@ final class LockReplica<S, C, R> {
 
     private record StoodAside<S, R>() implements Signal<S, R> {}
 
+    private record ProbeDue<S, R>() implements Signal<S, R> {}
+
+    private record ProbeAnswered<S, R>() implements Signal<S, R> {}
+
     final ReplicaClient<S, C, R> client;
     final RingWatch<?> watch;
     final Absences absences;
     private final Runnable onNews;
+    private final RoundProbe probe = new RoundProbe();
+    private final Runnable answerProbe;
+    private final Runnable startProbeTimer;
+    private boolean isProbeTimerRunning;
     private Observation<S> observed;
     private View<S> view;
 
@@ -74,6 +83,11 @@ final class LockReplica<S, C, R> {
         final boolean expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
         watch = new RingWatch<>(node, takeoverDelay, expectsClients, timers, forWatch);
         absences = new Absences(() -> self.tell(wrap.apply(new StoodAside<>())));
+        answerProbe = () -> self.tell(wrap.apply(new ProbeAnswered<>()));
+        startProbeTimer = () -> timers.startSingleTimer(
+                ProbeDue.class,
+                wrap.apply(new ProbeDue<>()),
+                node.services().replicaDeadline().dividedBy(RoundProbe.TICKS_PER_LIMIT));
         final var props = DispatcherSelector.sameAsParent();
         client = new ReplicaClient<>(
                 context, timers, wrap.compose(ForClient::new), node, type, props, absences, this::onObserved);
@@ -90,9 +104,37 @@ final class LockReplica<S, C, R> {
             watch.on(wrapped.signal);
             onNews.run();
         } else if (signal instanceof StoodAside<S, R>) {
-            watch.onOwnReplicaAside();
-            observed().ifPresent(this::onObserved);
+            suspendHolders();
+        } else if (signal instanceof ProbeAnswered<S, R>) {
+            probe.onAnswer();
+        } else if (signal instanceof ProbeDue<S, R>) {
+            onProbeDue();
         }
+        if (!isProbeTimerRunning && watch.standing() == RingWatch.Standing.AGREEING) {
+            isProbeTimerRunning = true;
+            startProbeTimer.run();
+        }
+    }
+
+    private void onProbeDue() {
+        isProbeTimerRunning = false;
+        if (watch.standing() == RingWatch.Standing.AGREEING) {
+            switch (probe.onTick()) {
+                case PROBE -> client.probe(answerProbe);
+                case WAIT -> {}
+                case SUSPEND -> giveUpReplica();
+            }
+        }
+    }
+
+    private void giveUpReplica() {
+        suspendHolders();
+        absences.reportOverdue();
+    }
+
+    private void suspendHolders() {
+        watch.onOwnReplicaAside();
+        observed().ifPresent(this::onObserved);
     }
 
     private void onObserved(final Observation<S> observation) {

@@ -135,7 +135,7 @@ final class RingWatch<M> {
         stand();
     }
 
-    /** The replica of this node stands aside, so the others no longer wait for what it knows. */
+    /** The replica of this node stands aside or is blocked, so the others may go on without it. */
     void onOwnReplicaAside() {
         isUncontested = false;
     }

@@ -16,11 +16,21 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Absences {
     private final AtomicLong begun = new AtomicLong();
     private final Runnable onBegun;
+    private volatile Runnable onOverdue = () -> {};
     private long ofOthers;
 
     /** {@code onBegun} runs on the ring loop before any other node hears of an absence, and must only pass that on. */
     public Absences(final Runnable onBegun) {
         this.onBegun = onBegun;
+    }
+
+    void whenOverdue(final Runnable action) {
+        onOverdue = action;
+    }
+
+    /** The owner has waited too long for its replica, which is to stand aside unless it responds within the limit. */
+    public void reportOverdue() {
+        onOverdue.run();
     }
 
     /** Returns the number of the absence that begins. */

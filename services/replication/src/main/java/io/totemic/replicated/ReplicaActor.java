@@ -233,7 +233,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             } else if (message instanceof Fenced<S, C, R> fenced) {
                 reads.onFenced(fenced);
             } else if (message instanceof Probe<S, C, R> probe) {
-                probe.from().onProbe();
+                probe.answer().run();
             }
             if (ended.isEmpty()) {
                 onInput(message);

@@ -179,6 +179,11 @@ public final class ReplicaClient<S, C, R> {
         replica.tell(message);
     }
 
+    /** The replica runs {@code answer} when it has handled all earlier messages. */
+    public void probe(final Runnable answer) {
+        replica.tell(new ReplicaSignal.Probe<>(answer));
+    }
+
     private boolean lacksName() {
         return type.hasSessions() && name.equals(Place.NONE);
     }

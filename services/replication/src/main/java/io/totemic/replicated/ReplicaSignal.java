@@ -88,7 +88,7 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
 
     record TickDue<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
-    record Probe<S, C, R>(Watchdog from) implements ReplicaSignal<S, C, R> {}
+    record Probe<S, C, R>(Runnable answer) implements ReplicaSignal<S, C, R> {}
 
     record HandOverDue<S, C, R>(boolean isOver) implements ReplicaSignal<S, C, R> {}
 

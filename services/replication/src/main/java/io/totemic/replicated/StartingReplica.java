@@ -250,7 +250,7 @@ final class StartingReplica<S, C, R> {
                 new Watchdog.Ward(
                         group,
                         events,
-                        () -> self.tell(new Probe<>(watchdog)),
+                        () -> self.tell(new Probe<>(watchdog::onProbe)),
                         resources.account().windowBytes(),
                         resources,
                         absences),

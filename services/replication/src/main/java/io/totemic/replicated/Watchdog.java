@@ -66,6 +66,7 @@ final class Watchdog implements GapListener {
     /** The replica is a member of this group. Safe from any thread. */
     void onJoined(final ByteGroup joined) {
         group.complete(joined);
+        ward.absences.whenOverdue(() -> joined.port().fence(fence -> onOwnerWaiting()));
     }
 
     /** Called by the replica for each message that it has handled. */
@@ -121,6 +122,13 @@ final class Watchdog implements GapListener {
 
     private boolean isWindowFull() {
         return ward.windowBytes > 0 && unacknowledgedBytes() >= ward.windowBytes;
+    }
+
+    private void onOwnerWaiting() {
+        if (vigil != null && !isClosed) {
+            vigil.onOwnerWaiting(effects);
+            effects.drainTo(this::apply);
+        }
     }
 
     private void onTick() {

@@ -102,6 +102,14 @@ public final class Vigil {
         }
     }
 
+    /** A lock has suspended its holders because of this replica. Their locks pass on only if it stands aside. */
+    public void onOwnerWaiting(final Effects<Effect> out) {
+        if (attendance.isSupported() && !isOut()) {
+            probe(out);
+            canBeSpared = true;
+        }
+    }
+
     private void probe(final Effects<Effect> out) {
         if (!isProbing) {
             isProbing = true;

@@ -7,7 +7,11 @@ package io.totemic.simulation.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.Place;
+import io.totemic.simulation.ClusterSettings;
+import io.totemic.simulation.DrivenSimulation;
+import io.totemic.simulation.kit.SeedRun;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.singleton.ClusterSingleton;
@@ -15,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +29,8 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("full")
 @Tag("virtual")
@@ -128,8 +135,46 @@ final class SingletonHistoryTest {
                 cluster -> assertThat(mostAtOnce(cluster, Duration.ZERO, PAUSE)).isEqualTo(2));
     }
 
+    /** The replica has reported its state by then, so the other replicas do not wait for it. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldMoveTheInstanceIfItsReplicaBlocksDuringARound(final boolean doesQueueBeginAnew) {
+        try (DrivenSimulation simulation = new DrivenSimulation()) {
+            final SimulatedCluster cluster =
+                    new SeedRun(simulation, 1, new ClusterSettings(5, new TreeMap<>(), false)).cluster();
+            final TreeSet<NodeId> running = new TreeSet<>();
+            final AtomicInteger most = startSingleton(cluster, null, running);
+            final NodeId holder = running.first();
+            final NodeSet others = cluster.all().minus(holder);
+            final int restarted = others.get(0).value();
+            final int lastToReport = others.get(3).value();
+            cluster.kill(others.get(1).value()).runFor(A_WHILE);
+
+            if (doesQueueBeginAnew) {
+                // The restarted node is not yet a witness, so only two of five nodes can vouch for the queue.
+                cluster.kill(restarted).runFor(A_WHILE).start(restarted).runFor(Duration.ofMillis(5));
+            }
+            cluster.blockReplicas(lastToReport).kill(others.get(2).value()).runFor(Duration.ofMillis(400));
+            assertThat(running).containsExactly(holder);
+            cluster.blockReplicas(holder.value()).unblockReplicas(lastToReport).runFor(A_WHILE);
+
+            assertThat(most).hasValue(1);
+            assertThat(running).hasSize(1).doesNotContain(holder);
+        }
+    }
+
     private static int mostAtOnce(final SimulatedCluster cluster, final Duration handOverDelay, final Duration pause) {
         final TreeSet<NodeId> running = new TreeSet<>();
+        final AtomicInteger most = startSingleton(cluster, handOverDelay, running);
+        final NodeId lost = running.first();
+        cluster.partition(cluster.all().minus(lost)).pause(lost.value(), pause).runFor(A_WHILE);
+        assertThat(running).hasSize(1).doesNotContain(lost);
+        return most.get();
+    }
+
+    /** Returns a counter of the most instances that have run at once. */
+    private static AtomicInteger startSingleton(
+            final SimulatedCluster cluster, final Duration handOverDelay, final TreeSet<NodeId> running) {
         final AtomicInteger most = new AtomicInteger();
         cluster.spawnOnEach("singleton", node -> {
             final Function<Place, Behavior<Object>> instance = token -> Behaviors.setup(context -> {
@@ -147,10 +192,6 @@ final class SingletonHistoryTest {
                     : ClusterSingleton.create(node, "it", handOverDelay, instance);
         });
         cluster.start().awaitOneRing().runUntil(() -> running.size() == 1, A_WHILE);
-
-        final NodeId lost = running.first();
-        cluster.partition(cluster.all().minus(lost)).pause(lost.value(), pause).runFor(A_WHILE);
-        assertThat(running).hasSize(1).doesNotContain(lost);
-        return most.get();
+        return most;
     }
 }
