@@ -299,6 +299,8 @@
             <archive>
               <manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries>
             </archive>
+            <!-- These classes are empty, because no package has an annotation. The client must stay below 5 MB. -->
+            <excludes><exclude>**/package-info.class</exclude></excludes>
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
