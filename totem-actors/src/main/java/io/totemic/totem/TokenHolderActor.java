@@ -165,6 +165,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
         if (core.leaseTermNs() != tokenNs || lease.termNs() != leaseNs) {
             tokenNs = core.leaseTermNs();
             leaseNs = lease.termNs();
+            core.onRingTerm(leaseNs);
             probe.timed(tokenNs, leaseNs);
         }
         return this;

@@ -31,7 +31,7 @@ final class Sequencing {
 
     /** How long the token rests at a sequencer. The timeouts of a ring allow for a token that is held. */
     long restNs() {
-        return Math.min(Sequencer.REST_NS, holder.settings.timers().holdNs());
+        return Math.min(Sequencer.REST_NS, holder.holdNs());
     }
 
     boolean isForwarding() {

@@ -131,6 +131,7 @@ public final class TokenHolder {
     boolean isThrottling;
     private long lastTokenNs;
     private long acceptedTokens;
+    private long ringTermNs = Long.MAX_VALUE;
     private long leaseSinceNs = NEVER_NS;
 
     /** A holder without a ring. */
@@ -165,7 +166,7 @@ public final class TokenHolder {
         ring.sequencing.onToken(arrival, nowNs);
         new TokenVisit(this, arrival, nowNs, out).run();
         final long restNs = arrival.token().isReserved() ? ring.sequencing.restNs() : 0;
-        final long nextDueNs = nowNs + (ring.isIdle(nowNs) ? settings.timers().holdNs() : restNs);
+        final long nextDueNs = nowNs + (ring.isIdle(nowNs) ? holdNs() : restNs);
         stalls.onToken(arrival, settings.loss().repairVisits(), nextDueNs, nowNs);
     }
 
@@ -352,6 +353,15 @@ public final class TokenHolder {
     /** How long after {@link #leaseSinceNs} the others cannot have gone on without this node: the token timeout. */
     public long leaseTermNs() {
         return settings.timers().tokenNs();
+    }
+
+    /** Tokens now give a lease for this time, which follows from the shortest timeouts among the members. */
+    public void onRingTerm(final long termNs) {
+        ringTermNs = termNs;
+    }
+
+    long holdNs() {
+        return settings.timers().holdWithinNs(ringTermNs);
     }
 
     /** Tells whether the ring makes progress. */

@@ -16,4 +16,13 @@ package io.totemic.totem.core;
  * @param mergeNs time after which the representative announces an idle ring
  */
 public record TokenTimers(
-        long tokenNs, long warningNs, long retransmitNs, long heartbeatNs, long holdNs, long mergeNs) {}
+        long tokenNs, long warningNs, long retransmitNs, long heartbeatNs, long holdNs, long mergeNs) {
+
+    /** About the ratio of the default token timeout to the default hold. */
+    private static final int HOLDS_PER_TERM = 5;
+
+    /** The hold on a ring with this lease term. A member with shorter timeouts must not take a held token for lost. */
+    long holdWithinNs(final long termNs) {
+        return termNs < tokenNs ? Math.min(holdNs, termNs / HOLDS_PER_TERM) : holdNs;
+    }
+}

@@ -62,7 +62,7 @@ final class TokenVisit {
         if (token.isReserved()) {
             keptNs = 0;
         } else if (isToBeHeld && originated.isEmpty()) {
-            keptNs = settings.timers().holdNs();
+            keptNs = holder.holdNs();
         } else if (isHinted && isUndisturbed() && holder.sendQueue.isEmpty()) {
             // Other senders wait meanwhile, so the wait must not cost more than the rotation that it saves.
             keptNs = Math.min(LoneSenderWatch.LONGEST_NS, isAlone ? Long.MAX_VALUE : ring.retransmission.rotationNs());
