@@ -50,8 +50,8 @@ public final class LeaseTerm {
     private final Observer observer;
     private final QuorumLease lease = new QuorumLease(this);
     private TokenListener listener;
-    private long tokenNs;
-    private long promisedNs = Long.MAX_VALUE;
+    private volatile long tokenNs;
+    private volatile long promisedNs = Long.MAX_VALUE;
     private volatile LeaseValue value = LeaseValue.NONE;
 
     /**

@@ -92,6 +92,12 @@ public final class QuorumLease {
         return term.value().basis().takeover();
     }
 
+    /** How long tokens give a lease for. That is less than the consensus timeout of every member. */
+    @InternalApi
+    public Duration tokenTerm() {
+        return Duration.ofNanos(term.termNs());
+    }
+
     /** Which rings have a lease. */
     @InternalApi
     public PrimaryRule primaryRule() {

@@ -55,8 +55,8 @@ final class LockReplica<S, C, R> {
     private final Runnable onNews;
     private final RoundProbe probe = new RoundProbe();
     private final Runnable answerProbe;
-    private final Runnable startProbeTimer;
-    private boolean isProbeTimerRunning;
+    private final Consumer<Duration> startProbeTimer;
+    private Optional<Duration> runningTick = Optional.empty();
     private Observation<S> observed;
     private View<S> view;
 
@@ -84,10 +84,7 @@ final class LockReplica<S, C, R> {
         watch = new RingWatch<>(node, takeoverDelay, expectsClients, timers, forWatch);
         absences = new Absences(() -> self.tell(wrap.apply(new StoodAside<>())));
         answerProbe = () -> self.tell(wrap.apply(new ProbeAnswered<>()));
-        startProbeTimer = () -> timers.startSingleTimer(
-                ProbeDue.class,
-                wrap.apply(new ProbeDue<>()),
-                node.services().replicaDeadline().dividedBy(RoundProbe.TICKS_PER_LIMIT));
+        startProbeTimer = tick -> timers.startSingleTimer(ProbeDue.class, wrap.apply(new ProbeDue<>()), tick);
         final var props = DispatcherSelector.sameAsParent();
         client = new ReplicaClient<>(
                 context, timers, wrap.compose(ForClient::new), node, type, props, absences, this::onObserved);
@@ -110,14 +107,22 @@ final class LockReplica<S, C, R> {
         } else if (signal instanceof ProbeDue<S, R>) {
             onProbeDue();
         }
-        if (!isProbeTimerRunning && watch.standing() == RingWatch.Standing.AGREEING) {
-            isProbeTimerRunning = true;
-            startProbeTimer.run();
+        if (watch.standing() == RingWatch.Standing.AGREEING) {
+            scheduleProbe();
+        }
+    }
+
+    private void scheduleProbe() {
+        final Duration tick = watch.warningDeadline().dividedBy(RoundProbe.TICKS_PER_LIMIT);
+        // A member with shorter timers may have joined since the running tick began.
+        if (runningTick.isEmpty() || tick.compareTo(runningTick.get()) < 0) {
+            runningTick = Optional.of(tick);
+            startProbeTimer.accept(tick);
         }
     }
 
     private void onProbeDue() {
-        isProbeTimerRunning = false;
+        runningTick = Optional.empty();
         if (watch.standing() == RingWatch.Standing.AGREEING) {
             switch (probe.onTick()) {
                 case PROBE -> client.probe(answerProbe);

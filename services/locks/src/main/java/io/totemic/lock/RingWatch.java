@@ -209,6 +209,11 @@ final class RingWatch<M> {
         return lease().untilStart().plus(Collections.max(List.of(delay(), Duration.ofNanos(promisedNs))));
     }
 
+    /** How soon holders must be warned of a blocked replica. The next holder may have shorter timers than this node. */
+    Duration warningDeadline() {
+        return Collections.min(List.of(node.services().replicaDeadline(), lease().tokenTerm()));
+    }
+
     /** Why the lease of the current ring has not begun; empty if it has. */
     Optional<String> delayOfLease() {
         return Optional.of(isSameRing() ? lease().untilStart() : Duration.ZERO)

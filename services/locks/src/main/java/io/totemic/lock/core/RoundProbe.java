@@ -8,12 +8,12 @@ package io.totemic.lock.core;
  * Notices a replica that blocks during a round. Once it has reported its state, no other replica waits for it, so it
  * does not stand aside. If the queues then begin anew, its holders would never hear that they have lost their locks.
  *
- * <p>The other nodes wait for the time limit of replicas and a margin, so the holders are suspended within that limit.
- * Not thread-safe.
+ * <p>The holders are suspended within a time limit that is shorter than the takeover delay of every member. Not
+ * thread-safe.
  */
 public final class RoundProbe {
 
-    /** How many ticks the time limit of replicas has. */
+    /** How many ticks the time limit has. */
     public static final int TICKS_PER_LIMIT = 4;
 
     /** A replica may block just after an answer, which is a tick before the next probe. */
