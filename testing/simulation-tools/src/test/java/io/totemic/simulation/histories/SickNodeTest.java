@@ -231,13 +231,14 @@ class SickNodeTest {
         expectService(Duration.ofSeconds(3));
     }
 
-    /** Node 3 misses the token each time that an idle ring holds it. */
+    /** Node 3 misses the token each time that an idle ring holds it. The others know only its long consensus. */
     @SimulatedTest(
             nodes = 3,
             seeds = 1,
             totem = {TOKEN, COEFFICIENT})
     void shouldBanANodeThatEndsOneRingAfterTheOther(final SimulatedCluster given) {
-        given.host(3).edit(new ClusterSettings(3, new TreeMap<>(Map.of("token", "300")), false).cluster());
+        final TreeMap<String, String> timeouts = new TreeMap<>(Map.of("token", "300", "consensus", "4380"));
+        given.host(3).edit(new ClusterSettings(3, timeouts, false).cluster());
         cluster = given.start().awaitOneRing();
         for (int second = 0; second < 6; second++) {
             // The last sender holds the token.
