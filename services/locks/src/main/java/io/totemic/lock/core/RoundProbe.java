@@ -8,8 +8,8 @@ package io.totemic.lock.core;
  * Notices a replica that blocks during a round. Once it has reported its state, no other replica waits for it, so it
  * does not stand aside. If the queues then begin anew, its holders would never hear that they have lost their locks.
  *
- * <p>The holders are suspended within a time limit that is shorter than the takeover delay of every member. Not
- * thread-safe.
+ * <p>The holders are suspended within a time limit that is shorter than the default takeover delay of every member.
+ * Not thread-safe.
  */
 public final class RoundProbe {
 
