@@ -124,7 +124,13 @@ public enum Capability {
     STOP_AT_GAPS(35),
 
     /** A node can reserve the token, and number the messages of all replicas. Needs {@link #STOP_AT_GAPS}. */
-    SEQUENCER(36);
+    SEQUENCER(36),
+
+    /**
+     * Guarantees hold between the services: maps check fencing tokens, a new life gives new numbers to what was not
+     * confirmed, and the streams of all members are tried while the ring is healthy.
+     */
+    JOINT_GUARANTEES(37);
 
     private final int number;
 
