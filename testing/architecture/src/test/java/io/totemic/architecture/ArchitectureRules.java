@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import io.totemic.protocol.RareBranch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -209,6 +210,20 @@ final class ArchitectureRules {
                     || name.startsWith("org.agrona")
                     || name.equals("org.pcollections");
         });
+    }
+
+    /** The marks of rare branches are shared by all nodes of a JVM, so no node may decide anything by them. */
+    ArchRule onlyTheSimulatorReadsMarks() {
+        return noClasses()
+                .that(describe(
+                        "are neither the simulator nor the marks",
+                        type -> !type.getPackageName().startsWith(root + ".simulation")
+                                && !type.isEquivalentTo(RareBranch.class)))
+                .should()
+                .accessTargetWhere(describe(
+                        "reads the mark of a rare branch",
+                        access -> access.getTargetOwner().isEquivalentTo(RareBranch.class)
+                                && access.getName().equals("isReached")));
     }
 
     /** The part of purity that types do not show: static methods of otherwise harmless classes. */

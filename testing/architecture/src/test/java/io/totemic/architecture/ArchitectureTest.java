@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.totemic.protocol.RareBranch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,6 +87,24 @@ final class ArchitectureTest {
         assertBroken(BROKEN_LAW.coresArePure(), "java.util.Random");
         assertBroken(BROKEN_LAW.coresArePure(), "java.io.File");
         assertBroken(BROKEN_LAW.coresReadNoClock(), "java.lang.System.nanoTime()");
+    }
+
+    @Test
+    void shouldLetNoNodeReadTheMarksOfRareBranches() {
+        LAW.onlyTheSimulatorReadsMarks().check(HOUSE);
+        assertBroken(BROKEN_LAW.onlyTheSimulatorReadsMarks(), "ReadsMark");
+    }
+
+    /** A branch without a place could never be reached, and a mark with two places would hide the rarer one. */
+    @Test
+    void shouldMarkEachRareBranchAtOnePlaceOfTheProduct() {
+        for (final RareBranch branch : RareBranch.values()) {
+            assertThat(HOUSE.get(RareBranch.class).getField(branch.name()).getAccessesToSelf())
+                    .filteredOn(access -> !access.getOriginOwner().isEquivalentTo(RareBranch.class)
+                            && !access.getOriginOwner().getPackageName().startsWith("io.totemic.simulation"))
+                    .as("the places of %s", branch)
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Run fresh random seeds of all kinds of histories and all fault profiles, on all cores, for a given time.",
-            "Each failure comes with the command that replays it. Exit status 1 if a seed has failed."
+            "Each failure comes with the command that replays it. Exit status 1 if a seed has failed.",
+            "The report ends with the rare branches of the cores that no seed has reached."
         })
 final class ExploreCommand implements Callable<Integer> {
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -97,6 +98,8 @@ final class ExploreCommand implements Callable<Integer> {
             }
         }
         exploration.printSummary();
+        out.println();
+        BranchReport.ofThisJvm().print(out);
         return exploration.hasFailures() ? ExitStatus.FAILED : ExitStatus.OK;
     }
 

@@ -90,6 +90,7 @@ final class HistoriesCommand implements Callable<Integer> {
                     "  fail-over in s of virtual time: p1 %.2f, p50 %.2f, p90 %.2f, p99 %.2f, longest %.2f, of %d%n",
                     quantile(0.01), quantile(0.5), quantile(0.9), quantile(0.99), quantile(1), failOversNs.size());
         }
+        BranchReport.ofThisJvm().print(specification.commandLine().getOut());
         return failed == 0 ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
