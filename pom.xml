@@ -299,7 +299,7 @@
             <archive>
               <manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries>
             </archive>
-            <!-- These classes are empty, because no package has an annotation. The client must stay below 5 MB. -->
+            <!-- These classes are empty, because no package has an annotation. -->
             <excludes><exclude>**/package-info.class</exclude></excludes>
           </configuration>
         </plugin>

@@ -30,8 +30,7 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-gateway</artifactId></dependency>
     <!-- Maven takes the nearest version of a library. These are named here to be near an application: nearer, for
-         example, than the old Agrona of Pekko Cluster. They also remain if totemic-client, which excludes them, is
-         declared first. -->
+         example, than the old Agrona of Pekko Cluster. .ci/check-pairs compares the results with the build. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>

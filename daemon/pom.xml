@@ -19,8 +19,12 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-corosync-ipc</artifactId></dependency>
+    <!-- Named here, because the Spring starter excludes it from totemic-http-management. -->
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the older one of Logback. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

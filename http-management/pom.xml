@@ -20,6 +20,8 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
     <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <!-- Named here, so that it is nearer than the old one of Pekko Management. -->
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-management_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http-core_2.13</artifactId></dependency>

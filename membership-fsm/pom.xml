@@ -21,6 +21,8 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-config</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the older one of Pekko. -->
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
 </project>

@@ -21,6 +21,8 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-link-core</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the older one of Pekko. -->
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>

@@ -21,11 +21,6 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId></dependency>
-    <!-- Named here because totemic-client names them without their dependencies, and Maven takes the nearest. -->
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId></dependency>
   </dependencies>
 </project>

@@ -15,12 +15,12 @@
   <properties>
     <module.name>io.totemic.messaging</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- Clients get this jar too. Without the names of local variables, all their jars fit into 5 MB. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
   </properties>
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
+    <!-- Named here, so that in an application it is nearer than the older one of cron-utils. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
 </project>

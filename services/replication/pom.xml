@@ -15,8 +15,6 @@
   <properties>
     <module.name>io.totemic.replicated</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- Clients get this jar too. Without the names of local variables, all their jars fit into 5 MB. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
   </properties>
 
   <dependencies>

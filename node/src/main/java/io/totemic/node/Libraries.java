@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -51,11 +52,46 @@ public final class Libraries {
             Map.entry("pekko-stream", "org.apache.pekko.stream.Graph"),
             Map.entry("pekko-serialization-jackson", "org.apache.pekko.serialization.jackson.JacksonMigration"));
 
+    /** A library that is needed if the class {@code user} is present, although a start would not load it. */
+    private record Need(String user, String library, String sample) {}
+
+    private static final String NODE = "io.totemic.TotemicNode";
+    private static final List<Need> NEEDS = List.of(
+            new Need("io.totemic.queue.Schedule", "com.cronutils:cron-utils", "com.cronutils.parser.CronParser"),
+            new Need("io.totemic.replicated.Place", "org.pcollections:pcollections", "org.pcollections.PMap"),
+            new Need(NODE, "org.bouncycastle:bcprov-jdk18on", "org.bouncycastle.crypto.Digest"),
+            new Need(NODE, "org.agrona:agrona", CLASSES.get("agrona")),
+            new Need(NODE, "io.aeron:aeron-client", CLASSES.get("aeron-client")),
+            new Need(NODE, "io.aeron:aeron-driver", CLASSES.get("aeron-driver")),
+            new Need(NODE, "org.apache.pekko:pekko-stream", CLASSES.get("pekko-stream")),
+            new Need(NODE, "org.apache.pekko:pekko-serialization-jackson", CLASSES.get("pekko-serialization-jackson")),
+            new Need(NODE, "com.fasterxml.jackson.core:jackson-databind", CLASSES.get("jackson-databind")),
+            new Need(
+                    NODE,
+                    "com.fasterxml.jackson.dataformat:jackson-dataformat-cbor",
+                    CLASSES.get("jackson-dataformat-cbor")),
+            new Need(
+                    NODE,
+                    "com.fasterxml.jackson.datatype:jackson-datatype-jsr310",
+                    CLASSES.get("jackson-datatype-jsr310")),
+            new Need(
+                    NODE,
+                    "com.fasterxml.jackson.datatype:jackson-datatype-jdk8",
+                    "com.fasterxml.jackson.datatype.jdk8.Jdk8Module"),
+            new Need(
+                    NODE,
+                    "com.fasterxml.jackson.module:jackson-module-parameter-names",
+                    "com.fasterxml.jackson.module.paramnames.ParameterNamesModule"));
+
     /** By artifact. One whose version is not known, as in a shaded jar, is absent. */
     private final Map<String, String> versions;
 
-    Libraries(final Map<String, String> versions) {
+    /** Says whether the class path has the class of this name. */
+    private final Predicate<String> hasClass;
+
+    Libraries(final Map<String, String> versions, final Predicate<String> hasClass) {
         this.versions = new TreeMap<>(versions);
+        this.hasClass = hasClass;
     }
 
     /** Those on the class path of Totemic. */
@@ -63,7 +99,19 @@ public final class Libraries {
         final Map<String, String> versions = new TreeMap<>();
         CLASSES.forEach(
                 (artifact, name) -> versionOf(artifact, name).ifPresent(found -> versions.put(artifact, found)));
-        return new Libraries(versions);
+        return new Libraries(versions, Libraries::isOnClassPath);
+    }
+
+    private static boolean isOnClassPath(final String className) {
+        try {
+            Class.forName(className, false, Libraries.class.getClassLoader());
+            return true;
+        } catch (final ClassNotFoundException absent) {
+            return false;
+        } catch (final LinkageError unusable) {
+            // The class is there. What it lacks belongs to another library.
+            return true;
+        }
     }
 
     private static Optional<String> versionOf(final String artifact, final String className) {
@@ -87,12 +135,20 @@ public final class Libraries {
     }
 
     /**
-     * Refuses versions that are known not to work.
+     * Refuses a class path that lacks a library, or has versions that are known not to work.
      *
      * @throws IllegalStateException with the remedy
      */
     public void check() {
         final List<String> problems = new ArrayList<>();
+        final List<String> missing = NEEDS.stream()
+                .filter(need -> !hasClass.test(need.sample) && hasClass.test(need.user))
+                .map(Need::library)
+                .toList();
+        if (!missing.isEmpty()) {
+            problems.add("The class path lacks " + String.join(", ", missing)
+                    + ": remove the exclusion or the narrower scope that hides it in your dependencies");
+        }
         if (isAnyOlder("agrona", AGRONA)) {
             problems.add("Aeron needs Agrona " + AGRONA + " or later, but the class path has " + listOf("agrona")
                     + ", perhaps from Pekko Cluster: add org.agrona:agrona:" + AGRONA + " to your dependencies");

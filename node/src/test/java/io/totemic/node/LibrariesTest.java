@@ -26,6 +26,13 @@ final class LibrariesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"com.cronutils, cron-utils", "org.pcollections, pcollections", "org.bouncycastle, bcprov-jdk18on"})
+    void shouldNameALibraryThatIsMissing(final String group, final String artifact) {
+        assertThatThrownBy(new Libraries(Map.of(), name -> !name.startsWith(group))::check)
+                .hasMessageContaining("lacks " + group + ":" + artifact + ": remove the exclusion");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "agrona, 1.22.0, add org.agrona:agrona:2.4",
         "aeron-driver, 1.52.0, io.aeron:aeron-driver",
@@ -37,7 +44,7 @@ final class LibrariesTest {
     void shouldNameTheVersionAndTheRemedy(final String artifact, final String version, final String remedy) {
         final Map<String, String> versions = new HashMap<>(Libraries.present().versions());
         versions.put(artifact, version);
-        assertThatThrownBy(new Libraries(versions)::check)
+        assertThatThrownBy(new Libraries(versions, any -> true)::check)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContainingAll(artifact + " " + version, remedy);
     }

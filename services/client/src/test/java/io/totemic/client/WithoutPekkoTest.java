@@ -27,11 +27,9 @@ import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TypedTopic;
-import java.io.File;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +40,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Uses each part of a client on its own class path, against a node that grants everything and has one entry. */
+/** Uses each part of a client without Pekko, against a node that grants everything and has one entry. */
 @Timeout(60)
 final class WithoutPekkoTest {
     private static final Place PLACE = new Place(1, 1);
@@ -111,19 +109,10 @@ final class WithoutPekkoTest {
     }
 
     @Test
-    void shouldNeedNoPekkoAndAtMostFiveMegabytes() throws Exception {
+    void shouldNeedNoPekko() {
         for (final String absent : List.of("org.apache.pekko.Done", "scala.Option", "org.agrona.LangUtil")) {
             assertThatThrownBy(() -> Class.forName(absent)).isInstanceOf(ClassNotFoundException.class);
         }
-        final long bytes = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .map(File::new)
-                .filter(file ->
-                        file.isFile() && !file.getName().matches("(junit|assertj|byte-buddy|opentest|apiguardian).*"))
-                .mapToLong(File::length)
-                .sum();
-
-        // The rest is for the jar of the client itself.
-        assertThat(bytes).isBetween(2_000_000L, 4_800_000L);
     }
 
     @Test

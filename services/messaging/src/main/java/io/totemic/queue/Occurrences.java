@@ -47,6 +47,12 @@ sealed interface Occurrences {
             }
         } catch (final RuntimeException wrong) {
             throw new IllegalArgumentException("the schedule \"" + text + "\" is wrong: " + wrong.getMessage(), wrong);
+        } catch (final LinkageError unusable) {
+            // Pekko would end the process for this error.
+            throw new IllegalArgumentException(
+                    "the schedule \"" + text + "\" needs com.cronutils:cron-utils 9.2, which this node cannot load: "
+                            + unusable,
+                    unusable);
         }
         throw new IllegalArgumentException(
                 "the schedule is \"" + text + "\", must be like \"every PT1M\" or \"cron Europe/Berlin 0 6 * * *\"");

@@ -95,7 +95,7 @@ final class Timekeeper {
             final long atMs = Occurrences.parse(job.repetition().schedule())
                     .next(job.dueMs(), job.repetition().coveredMs());
             return Optional.of(new QueueCommand.Occurrence(job.id(), job.rank(), atMs));
-        } catch (final RuntimeException unknown) {
+        } catch (final RuntimeException | LinkageError unknown) {
             if (!hasWarned) {
                 QUEUE.warn("Other nodes must plan job {}, because {}", Shown.text(job.id()), unknown.getMessage());
             }
@@ -104,14 +104,14 @@ final class Timekeeper {
         }
     }
 
-    /** Is 0 if this JVM does not know the time zone of the job. */
+    /** Is 0 if this JVM cannot follow the schedule, for example because it does not know the time zone. */
     static long skippedBy(final StoredJob job) {
         try {
             return job.repetition() == null
                     ? 0
                     : Occurrences.parse(job.repetition().schedule())
                             .countAfter(job.dueMs(), job.repetition().coveredMs());
-        } catch (final IllegalArgumentException unknown) {
+        } catch (final RuntimeException | LinkageError unknown) {
             return 0;
         }
     }

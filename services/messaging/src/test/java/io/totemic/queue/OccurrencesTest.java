@@ -7,6 +7,9 @@ package io.totemic.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -70,5 +73,20 @@ final class OccurrencesTest {
         assertThatThrownBy(() -> Occurrences.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining('"' + text + '"');
+    }
+
+    @Test
+    void shouldRefuseACronScheduleWithoutAnErrorIfTheLibraryIsMissing() throws Exception {
+        final URL classes =
+                Occurrences.class.getProtectionDomain().getCodeSource().getLocation();
+        try (URLClassLoader bare = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
+            final Method parse = bare.loadClass(Occurrences.class.getName()).getMethod("parse", String.class);
+            parse.setAccessible(true);
+
+            assertThatThrownBy(() -> parse.invoke(null, "cron UTC 0 6 * * *"))
+                    .cause()
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("cron-utils");
+        }
     }
 }
