@@ -169,6 +169,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         HangupSignal.watch(NodeLogging::reopen);
         final WatchdogService watchdog = new WatchdogService(ResourcesConfig.of(edition.text()));
         final AtomicReference<RunningNode> running = new AtomicReference<>();
+        StateDump.watch(running::get);
         final ShutdownSignal signal = ShutdownSignal.watch(() -> shutDown(watchdog, running, trace, recorder));
         final ReloadableFile file = new ReloadableFile(configFile, edition);
         file.afterReload(next -> watchdog.configure(ResourcesConfig.of(next.text())));
