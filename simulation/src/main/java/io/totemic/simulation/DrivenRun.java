@@ -180,6 +180,26 @@ public final class DrivenRun {
         return nodes.host(node, settings.cluster(), () -> actors.get(node).totemic());
     }
 
+    /** Makes each ring look old: its seqs begin behind this one. Call it before the first start. */
+    public void beginRingsBehind(final int seq) {
+        nodes.beginRingsBehind(seq);
+    }
+
+    /** Lets the nodes encrypt their frames. Call it before the first start. */
+    public void encrypt() {
+        nodes.encrypt();
+    }
+
+    /** Gives a node that is down the key files of another one. */
+    public void copyKeys(final NodeId from, final NodeId to) {
+        nodes.copyKeys(from, to);
+    }
+
+    /** Lets no actor on the replica dispatcher of this node handle a message until {@link #heal}. */
+    public void blockReplicaDispatcher(final NodeId node) {
+        tasks.blockDispatcher(node);
+    }
+
     /** Changes a byte in each file of the durable replicas of this node. */
     public void damageDurableState(final NodeId node) {
         nodes.replicaFiles(node).damage();
@@ -218,7 +238,7 @@ public final class DrivenRun {
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public void heal() {
         nodes.heal();
-        tasks.blockReplicas(NodeSet.EMPTY);
+        tasks.unblock();
         tasks.release();
         disturbedUntilNs = scheduling.nowNs();
         needsHealing = false;

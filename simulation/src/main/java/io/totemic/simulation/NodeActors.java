@@ -7,6 +7,7 @@ package io.totemic.simulation;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ApplicationSide;
+import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
 import io.totemic.node.NodeFacade;
@@ -29,6 +30,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -113,6 +115,15 @@ final class NodeActors {
             @Override
             public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
                 return NodeActors.this.spawn(behavior, name);
+            }
+
+            @Override
+            public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name, final Props props) {
+                final ActorRef<M> actor = spawn(behavior, name);
+                if (own == null && props.equals(ReplicaDispatcher.PROPS)) {
+                    tasks.ownOnReplicaDispatcher(node, actor);
+                }
+                return actor;
             }
         };
     }

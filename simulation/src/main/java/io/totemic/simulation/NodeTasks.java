@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.spi.ReplicaRegistry;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     /** One in this many tasks of other threads is slow. */
     private static final int SLOW_TASKS = 8;
 
-    private record Owner(SimulatedNode node, boolean isProtocolActor) {}
+    private record Owner(SimulatedNode node, boolean isProtocolActor, boolean isOnReplicaDispatcher) {}
 
     private final SimulatedScheduling scheduling;
     private final Failures failures;
@@ -51,6 +52,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     private final IdentityHashMap<SimulatedNode, ReplicaRegistry> replicas = new IdentityHashMap<>();
     private final Map<Runnable, SimulatedNode> blocked = new LinkedHashMap<>();
     private NodeSet withBlockedReplicas = NodeSet.EMPTY;
+    private NodeSet withBlockedDispatcher = NodeSet.EMPTY;
 
     NodeTasks(final SimulatedScheduling scheduling, final Failures failures) {
         this.scheduling = scheduling;
@@ -59,19 +61,24 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
 
     /** Notes that this actor, which the simulation has spawned, and all actors below it are part of the node itself. */
     void ownProtocolActor(final SimulatedNode node, final ActorRef<?> actor) {
-        byActor.put(actor.path().name(), new Owner(node, true));
+        byActor.put(actor.path().name(), new Owner(node, true, false));
     }
 
     /**
      * Notes that this actor, which the simulation has spawned, and all actors below it are a user's actors on the node.
      */
     void own(final SimulatedNode node, final ActorRef<?> actor) {
-        byActor.put(actor.path().name(), new Owner(node, false));
+        byActor.put(actor.path().name(), new Owner(node, false, false));
+    }
+
+    /** The same for an actor that runs on the replica dispatcher in production, as its children do. */
+    void ownOnReplicaDispatcher(final SimulatedNode node, final ActorRef<?> actor) {
+        byActor.put(actor.path().name(), new Owner(node, false, true));
     }
 
     /** Notes that all actors of the system are a user's actors on the node. */
     void own(final SimulatedNode node, final org.apache.pekko.actor.typed.ActorSystem<?> system) {
-        bySystem.put(Adapter.toClassic(system), new Owner(node, false));
+        bySystem.put(Adapter.toClassic(system), new Owner(node, false, false));
     }
 
     /** Notes which replicas run on the node. */
@@ -82,7 +89,19 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     /** The replicas on exactly these nodes handle no messages, also after a restart. */
     void blockReplicas(final NodeSet nodes) {
         withBlockedReplicas = nodes;
+        withBlockedDispatcher = withBlockedDispatcher.and(nodes);
         releaseReplicas();
+    }
+
+    /** The replicas on this node and the actors between them and their callers handle no messages. */
+    void blockDispatcher(final NodeId node) {
+        withBlockedDispatcher = withBlockedDispatcher.plus(node);
+        blockReplicas(withBlockedReplicas.plus(node));
+    }
+
+    /** Lets all replicas and dispatchers run again. */
+    void unblock() {
+        blockReplicas(NodeSet.EMPTY);
     }
 
     NodeSet withBlockedReplicas() {
@@ -93,9 +112,12 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         return withBlockedReplicas.contains(node.process().node()) && !node.isDead();
     }
 
-    private boolean isBlockedReplica(final SimulatedNode node, final Mailbox mailbox) {
+    private boolean isBlocked(final Owner owner, final Mailbox mailbox) {
+        final SimulatedNode node = owner.node();
         return areReplicasBlocked(node)
-                && replicas.get(node).runsIn(mailbox.actor().self().path());
+                && ((owner.isOnReplicaDispatcher()
+                                && withBlockedDispatcher.contains(node.process().node()))
+                        || replicas.get(node).runsIn(mailbox.actor().self().path()));
     }
 
     private void releaseReplicas() {
@@ -110,7 +132,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     @Override
     public boolean holds(final Runnable task) {
         final Owner owner = ownerOf(task);
-        if (owner != null && isBlockedReplica(owner.node(), (Mailbox) task)) {
+        if (owner != null && isBlocked(owner, (Mailbox) task)) {
             blocked.put(task, owner.node());
             return true;
         }

@@ -11,6 +11,7 @@ import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.NodeId;
 import io.totemic.settings.NodeSettings;
+import io.totemic.storage.Disk;
 import io.totemic.storage.StoredState;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
@@ -117,6 +118,16 @@ public final class SimulatedHost {
         return files;
     }
 
+    /** The files of durable replicas, for a command that an operator runs while the node is down. */
+    public Disk replicaFiles() {
+        return disk.replicas().new Access();
+    }
+
+    /** The time of day on this host, in ms. */
+    public long timeOfDayMs() {
+        return firstDayMs + scheduling.nowNs() / NS_PER_MS_OF_DAY;
+    }
+
     /** Opens the state directory for a start; empty if the node refuses it. */
     Optional<StoredState> open(final Executor blocking) {
         refusal = "";
@@ -131,7 +142,7 @@ public final class SimulatedHost {
                     new WriteExecutors(
                             blocking,
                             write -> scheduling.schedule(WriteExecutors.PAUSE_NS, () -> blocking.execute(write))),
-                    () -> firstDayMs + scheduling.nowNs() / NS_PER_MS_OF_DAY));
+                    this::timeOfDayMs));
         } catch (final UncheckedIOException refused) {
             refusal = refused.getMessage();
             return Optional.empty();

@@ -46,6 +46,13 @@ final class SimulatedKeys {
         return state.active() == 0 ? ALL.get(0).keyId() : state.active();
     }
 
+    /** Replaces the key files by those of another node, as on a new host, which has no key state yet. */
+    void copy(final SimulatedKeys other) {
+        files.clear();
+        files.addAll(other.files);
+        state = KeyState.NONE;
+    }
+
     KeyCounts counts() {
         return counts;
     }

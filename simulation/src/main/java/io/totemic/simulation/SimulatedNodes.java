@@ -42,7 +42,7 @@ final class SimulatedNodes {
 
     /** What a node has besides its current incarnation. */
     private static final class Place {
-        private final NodeSettings settings;
+        private NodeSettings settings;
         private final SimulatedDisk disk;
         private final SimulatedClock clock;
         private final SimulatedKeys keys;
@@ -176,6 +176,21 @@ final class SimulatedNodes {
     /** The nodes have no configuration files, and change only to what one of them proposes. */
     void removeFiles() {
         places.values().forEach(place -> place.file.remove());
+    }
+
+    /** The seqs of each ring begin behind this one, from the next start of each node on. */
+    void beginRingsBehind(final int seq) {
+        places.values().forEach(place -> place.settings = ChangedSettings.beginningBehind(place.settings, seq));
+    }
+
+    /** Each node encrypts its frames from its next start on. */
+    void encrypt() {
+        places.values().forEach(place -> place.settings = place.settings.with(place.keys.protection()));
+    }
+
+    /** Gives a node that is down the key files of another one. */
+    void copyKeys(final NodeId from, final NodeId to) {
+        place(to).keys.copy(place(from).keys);
     }
 
     /** The host of this node, which it uses from its next start on. At first it has this file, and no state. */

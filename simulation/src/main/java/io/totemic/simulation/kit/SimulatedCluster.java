@@ -173,6 +173,37 @@ public final class SimulatedCluster {
         return run.host(NodeId.of(node));
     }
 
+    /** Makes each ring look old: its seqs begin behind this one, unsigned. Call it before the first start. */
+    @InternalApi
+    public SimulatedCluster beginRingsBehind(final int seq) {
+        run.beginRingsBehind(seq);
+        return this;
+    }
+
+    /** Lets the nodes encrypt their frames, so that their key can be changed. Call it before the first start. */
+    @InternalApi
+    public SimulatedCluster encrypt() {
+        run.encrypt();
+        return this;
+    }
+
+    /** Gives a node that is down the key files of another one. */
+    @InternalApi
+    public SimulatedCluster copyKeys(final int from, final int to) {
+        run.copyKeys(NodeId.of(from), NodeId.of(to));
+        return this;
+    }
+
+    /**
+     * Like {@link #blockReplicas}, and also blocks the actors that take the calls to maps, locks, queues, topics and
+     * roles, as a direct callback does that never returns. Needs nodes without an actor system of their own.
+     */
+    @InternalApi
+    public SimulatedCluster blockReplicaDispatcher(final int node) {
+        run.blockReplicaDispatcher(NodeId.of(node));
+        return this;
+    }
+
     /** Lets the writes of the node's durable replicas fail until the cluster is healed. */
     public SimulatedCluster failDurableWrites(final int node) {
         run.failDurableWrites(NodeId.of(node));

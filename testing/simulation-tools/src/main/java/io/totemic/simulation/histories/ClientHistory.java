@@ -12,6 +12,7 @@ import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
+import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;

@@ -16,6 +16,7 @@ import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
+import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.WallClocks;

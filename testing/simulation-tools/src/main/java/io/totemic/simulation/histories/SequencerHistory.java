@@ -16,6 +16,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.check.Trace;
+import io.totemic.simulation.faults.Sickness;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FrameStream;

@@ -7,6 +7,7 @@ package io.totemic.simulation.histories;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.faults.Sickness;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;

@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.NodeView;
+import io.totemic.simulation.faults.Sickness;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;

@@ -15,6 +15,7 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.NodeView;
+import io.totemic.simulation.faults.Sickness;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;

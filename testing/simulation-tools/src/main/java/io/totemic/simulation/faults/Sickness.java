@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.simulation.histories;
+package io.totemic.simulation.faults;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /** A fault of one node that lasts until the cluster is healed. The node goes on running. */
-enum Sickness {
+public enum Sickness {
     LATE_LINK,
     LATE_STREAM,
     LOSSY_LINK,
@@ -31,13 +31,13 @@ enum Sickness {
     BLOCKED_REPLICAS;
 
     /** What the seed has drawn, and the round trip to the node if its link is affected. */
-    record Course(String description, Duration delay) {}
+    public record Course(String description, Duration delay) {}
 
     /** The delays of a late link, in each direction that is affected. */
     private static final int DELAY_MIN_MS = 20;
 
     /** Beacons are shorter than this, and writes are longer. */
-    static final int SHORT_FRAME_BYTES = 300;
+    public static final int SHORT_FRAME_BYTES = 300;
 
     private static final int DELAY_MAX_MS = 3000;
     private static final int SLOW_WRITE_MAX_MS = 8000;
@@ -47,7 +47,7 @@ enum Sickness {
      *
      * @param hang how long a hung write takes
      */
-    Course inflict(final SimulatedCluster cluster, final NodeId node, final Duration hang) {
+    public Course inflict(final SimulatedCluster cluster, final NodeId node, final Duration hang) {
         final SplittableRandom random = cluster.random();
         final LinkConditions lost = LinkConditions.CALM.losing(1000);
         final List<FrameStream> all = List.of(FrameStream.values());
@@ -91,7 +91,7 @@ enum Sickness {
     }
 
     /** Whether the ring cannot go on with the node, whatever the seed has drawn. */
-    boolean stopsTheRing() {
+    public boolean stopsTheRing() {
         return this == LOST_DATA || this == LOST_TOKENS;
     }
 

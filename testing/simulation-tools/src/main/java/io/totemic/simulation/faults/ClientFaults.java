@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.simulation.histories;
+package io.totemic.simulation.faults;
 
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
  *
  * @param repairs how many times as often a repair is drawn as each of the four faults
  */
-record ClientFaults(SplittableRandom random, int pauseMaxMs, int repairs) {
+public record ClientFaults(SplittableRandom random, int pauseMaxMs, int repairs) {
 
     private static final int FAULTS = 4;
     private static final int DELAY_MAX_MS = 3_000;
 
     /** The history itself pauses, replaces and heals, because it keeps track of its clients. */
-    void inject(
+    public void inject(
             final SimulatedClient client, final Consumer<Duration> pause, final Runnable replace, final Runnable heal) {
         switch (random.nextInt(FAULTS + repairs)) {
             case 0 -> pause.accept(Duration.ofMillis(random.nextInt(pauseMaxMs)));
@@ -34,14 +34,14 @@ record ClientFaults(SplittableRandom random, int pauseMaxMs, int repairs) {
     }
 
     /** Starts a client that tries all nodes in turn, beginning with any. */
-    SimulatedClient start(final SimulatedCluster cluster) {
+    public SimulatedClient start(final SimulatedCluster cluster) {
         final int size = cluster.all().size();
         final int first = random.nextInt(size);
         return cluster.client(
                 IntStream.range(0, size).map(i -> 1 + (first + i) % size).toArray());
     }
 
-    void closeOrKill(final SimulatedClient client) {
+    public void closeOrKill(final SimulatedClient client) {
         if (client.isRunning() && random.nextBoolean()) {
             client.totemic().closeAsync();
         } else {
