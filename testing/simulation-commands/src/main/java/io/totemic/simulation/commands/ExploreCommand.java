@@ -68,8 +68,8 @@ final class ExploreCommand implements Callable<Integer> {
             names = "--weight",
             split = ",",
             paramLabel = "KIND=N",
-            description = "Shares of the time. By default people has 24, each other history 2, and each profile 1."
-                    + " With 0 a kind is left out.")
+            description = "Shares of the time. By default application and people have 24, each other history 2,"
+                    + " and each profile 1. With 0 a kind is left out.")
     private Map<String, Integer> weights = Map.of();
 
     @Override

@@ -80,10 +80,13 @@ interface Subject {
             return kind.toString();
         }
 
-        /** The operator of {@code people} has by far the most things that can go wrong together. */
+        /** The histories with an operator have by far the most things that can go wrong together. */
         @Override
         public int defaultWeight() {
-            return kind == HistoryKind.PEOPLE ? 24 : 2;
+            return switch (kind) {
+                case APPLICATION, PEOPLE -> 24;
+                default -> 2;
+            };
         }
 
         @Override

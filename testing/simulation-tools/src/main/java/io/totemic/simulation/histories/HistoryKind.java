@@ -100,7 +100,10 @@ public enum HistoryKind {
     CLIENTS(ClientHistory::new),
 
     /** A busy map, confirmed by all nodes, a majority or the disks, while its sequencer or a follower fails. */
-    SEQUENCER(SequencerHistory::new);
+    SEQUENCER(SequencerHistory::new),
+
+    /** All services together, on nodes, keepers and clients, through every fault and the procedures of the manual. */
+    APPLICATION(ApplicationHistory::new);
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.faults.Sickness;
+import io.totemic.simulation.kit.SimulatedCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * A lasting fault that has been given to one node.
+ *
+ * @param exclusions how many deadlines for sick nodes may pass until the others go on without the node
+ * @param distance what the node adds to each rotation, if it is near enough to stay a member
+ * @param mustBeNamed whether the manual promises that the others call the node sick
+ */
+record Ailment(int exclusions, Duration distance, boolean mustBeNamed) {
+    private static final Set<Sickness> NAMED = Set.of(
+            Sickness.LOST_DATA,
+            Sickness.LOST_TOKENS,
+            Sickness.HUNG_DISK,
+            Sickness.FULL_DISK,
+            Sickness.BLOCKED_REPLICAS);
+
+    /** The faults besides those of {@link Sickness}. */
+    private enum Outage {
+        FAILED_HOST,
+        KILLED_PROCESS,
+        ORDERLY_STOP,
+        PARTITION,
+        PAUSE,
+        BLOCKED_DISPATCHER
+    }
+
+    /** Draws a fault, and gives it to the node. */
+    static Ailment inflict(final Stage stage, final NodeId node) {
+        return stage.isDrawn(3)
+                ? inflict(stage, node, stage.anyOf(List.of(Outage.values())))
+                : inflict(stage, node, stage.anyOf(List.of(Sickness.values())));
+    }
+
+    private static Ailment inflict(final Stage stage, final NodeId node, final Sickness sickness) {
+        // A write that hangs does so even after the repair.
+        final Duration hang = stage.limits().naming().multipliedBy(2);
+        final Sickness.Course course = sickness.inflict(stage.cluster(), node, hang);
+        stage.findings().tell(course.description());
+        stage.findings().count("faults: " + sickness);
+        final boolean isTolerated = course.delay().compareTo(stage.limits().longestRoundTrip()) <= 0;
+        return new Ailment(
+                // It is a matter of chance when a lossy node has lost enough tests.
+                sickness == Sickness.LOSSY_LINK ? 2 : 1,
+                isTolerated ? course.delay() : Duration.ZERO,
+                NAMED.contains(sickness));
+    }
+
+    private static Ailment inflict(final Stage stage, final NodeId node, final Outage outage) {
+        final SimulatedCluster cluster = stage.cluster();
+        final String name = outage.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        stage.findings().tell(name + " of node " + node);
+        stage.findings().count("faults: " + name);
+        switch (outage) {
+            case FAILED_HOST -> cluster.crash(node.value());
+            case KILLED_PROCESS -> cluster.kill(node.value());
+            case ORDERLY_STOP -> cluster.leave(node.value());
+            case PARTITION ->
+                cluster.cut(NodeSet.of(node), cluster.all().minus(node))
+                        .cut(cluster.all().minus(node), NodeSet.of(node));
+            case PAUSE ->
+                stage.hosts()
+                        .pause(
+                                node,
+                                stage.upTo(stage.limits()
+                                        .standstill(1, Duration.ZERO)
+                                        .multipliedBy(2)));
+            case BLOCKED_DISPATCHER -> cluster.blockReplicaDispatcher(node.value());
+        }
+        return new Ailment(1, Duration.ZERO, outage == Outage.BLOCKED_DISPATCHER);
+    }
+}

@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.NodeId;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.kit.SimulationFailure;
+import io.totemic.simulation.schedule.Action;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/** One run of a whole application through a few faults and procedures, all drawn from the seed of its cluster. */
+public final class ApplicationRun {
+    private static final int EPISODES = 3;
+    private static final Duration CALM_MAX = Duration.ofMillis(1_500);
+
+    private final Surroundings surroundings;
+    private final Stage stage;
+    private final Findings findings;
+
+    /** For this cluster, in which all nodes are down. Its nodes are the hosts, of which it needs at least three. */
+    public ApplicationRun(final SimulatedCluster cluster, final Surroundings surroundings) {
+        if (cluster.all().size() < Setup.NODES_MIN) {
+            throw new IllegalArgumentException(
+                    "an application has " + cluster.all().size() + " hosts, must have at least " + Setup.NODES_MIN);
+        }
+        this.surroundings = surroundings;
+        final SplittableRandom random = cluster.random().split();
+        final Setup setup = Setup.drawn(cluster.all(), random);
+        findings = new Findings(cluster);
+        stage = new Stage(
+                cluster,
+                random,
+                setup,
+                new Hosts(cluster, surroundings.fileOf()),
+                new TimeLimits(surroundings.fileOf().apply(setup.nodes()).totem(), surroundings.silence()),
+                findings);
+    }
+
+    /** Runs until the end or the first violation, which it returns with the story of the run. */
+    public Optional<String> run() {
+        try {
+            play();
+            return Optional.empty();
+        } catch (final Findings.Violation violation) {
+            return Optional.of(violation.getMessage() + "; " + findings.story());
+        } catch (final SimulationFailure failure) {
+            return Optional.of("Failure: " + failure.getMessage() + "\n  " + findings.story());
+        }
+    }
+
+    /** Statistics, by what was counted. */
+    public SortedMap<String, Long> counts() {
+        return findings.counts();
+    }
+
+    private void play() {
+        final Application application = new Application(stage);
+        final Operator operator = new Operator(stage);
+        final Checkpoint checkpoint = new Checkpoint(stage, application, operator);
+        final Episode.Cast cast = new Episode.Cast(stage, application, operator, checkpoint, surroundings.sideFault());
+        prepareHosts();
+        application.install(surroundings.mapSettings());
+        stage.hosts().start(stage.hosts().nodes());
+        operator.awaitRing();
+        IntStream.range(0, stage.setup().hasOnlyKeepers() ? 3 : 2).forEach(any -> application.startClient());
+        if (stage.setup().isOlderBuild()) {
+            stage.runFor(stage.limits().takeover().plus(stage.upTo(CALM_MAX)));
+            new RollingRestart().play(cast);
+        }
+        checkpoint.pass();
+        for (int number = 0; number < EPISODES; number++) {
+            final Episodes.Choice choice =
+                    Episodes.draw(stage, number == 0 && stage.setup().hasOldRings() && stage.isDrawn(2));
+            stage.runFor(stage.upTo(CALM_MAX));
+            findings.tell(choice.name().toUpperCase(Locale.ROOT));
+            findings.count("episodes: " + choice.name());
+            choice.episode().play(cast);
+            findings.tell("repair");
+            checkpoint.pass();
+        }
+        findings.counts().put("seconds of virtual time", stage.now().toSeconds());
+    }
+
+    private void prepareHosts() {
+        final Setup setup = stage.setup();
+        final SimulatedCluster cluster = stage.cluster();
+        setup.traits().forEach(trait -> findings.count("runs with " + trait));
+        findings.tell("nodes " + setup.nodes() + ", keepers " + setup.keepers() + ", " + setup.traits());
+        cluster.beginRingsBehind(setup.initialSeq());
+        if (setup.isEncrypted()) {
+            cluster.encrypt();
+        }
+        for (final NodeId host : cluster.all()) {
+            cluster.host(host.value())
+                    .drift(Application.DRIFT_MAX_PER_MILLE * stage.random().nextInt(2));
+            if (setup.isOlderBuild()) {
+                final Capabilities newest = Capabilities.NONE.plus(Capability.JOINT_GUARANTEES.number());
+                cluster.act(new Action.Build(host, Capabilities.OWN.minus(newest)));
+            }
+        }
+        stage.hosts().distribute(setup.nodes());
+        stage.hosts().heal();
+    }
+}

@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.protocol.NodeSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/** One client dies, hangs, is cut off or is slow. The other instances must go on, and no node may be called sick. */
+final class ClientFault implements Episode {
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(20);
+    private static final Duration DELAY_MAX = Duration.ofSeconds(3);
+
+    private enum Kind {
+        KILLED,
+        PAUSED,
+        CUT_OFF,
+        SLOW
+    }
+
+    @Override
+    public void play(final Cast cast) {
+        final Stage stage = cast.stage();
+        final Application application = cast.application();
+        final ClientInstance victim = stage.anyOf(application.clients());
+        final Kind kind = stage.anyOf(List.of(Kind.values()));
+        final String name = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        stage.findings().tell(victim + " is " + name);
+        stage.findings().count("faults: client is " + name);
+        switch (kind) {
+            case KILLED -> application.replace(victim);
+            case PAUSED -> victim.client().pause(stage.upTo(PAUSE_MAX));
+            case CUT_OFF -> victim.client().cutOff();
+            case SLOW -> victim.client().delay(stage.upTo(DELAY_MAX));
+        }
+        // A slow client keeps its session, and the manual lets it keep its locks for as long.
+        final List<Workload> workloads = kind == Kind.SLOW
+                ? application.workloadsOf(application.instances()).stream()
+                        .filter(workload -> workload instanceof Records || workload instanceof Events)
+                        .toList()
+                : application.workloadsOf(application.instances());
+        final Diagnoses diagnoses =
+                new Diagnoses(stage, cast.operator(), stage.hosts().nodes(), NodeSet.EMPTY);
+        new Progress(stage, workloads)
+                .watch(
+                        stage.upTo(TimeLimits.CLIENT),
+                        stage.limits().standstill(0, Duration.ZERO).plus(TimeLimits.CLIENT),
+                        diagnoses::look);
+    }
+}

@@ -1,0 +1,89 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.lock.Election;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.map.SharedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.queue.WorkQueue;
+import io.totemic.simulation.kit.SimulatedClient;
+import io.totemic.topic.Topic;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The application in one client process. */
+final class ClientInstance extends Instance {
+    private final SimulatedClient client;
+    private boolean isAlive = true;
+
+    ClientInstance(final String name, final SimulatedClient client, final Findings findings) {
+        super(name, findings);
+        this.client = client;
+    }
+
+    SimulatedClient client() {
+        return client;
+    }
+
+    void kill() {
+        client.kill();
+        isAlive = false;
+    }
+
+    @Override
+    boolean isAlive() {
+        return isAlive;
+    }
+
+    @Override
+    boolean isRunning() {
+        return client.isRunning();
+    }
+
+    @Override
+    Optional<NodeId> node() {
+        return client.node();
+    }
+
+    @Override
+    CompletionStage<Optional<Grant>> acquire(final String key, final Duration patience) {
+        return client.totemic()
+                .acquire(key, Mode.EXCLUSIVE, patience)
+                .thenApply(granted ->
+                        granted.map(held -> new Grant(held.token(), held::isHeld, held.whenLost(), held::close)))
+                .exceptionallyCompose(failure -> isRefusedByLoneNode(failure)
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    /** The only survivor of a disaster grants no locks to clients unless it has this setting. */
+    private static boolean isRefusedByLoneNode(final Throwable failure) {
+        return failure.getCause() instanceof IllegalStateException refusal
+                && refusal.getMessage().contains("totemic.clients.expected");
+    }
+
+    @Override
+    Election election(final String name) {
+        return client.totemic().election(name);
+    }
+
+    @Override
+    SharedMap<String, String> map(final String name) {
+        return client.totemic().map(name, String.class, String.class);
+    }
+
+    @Override
+    WorkQueue<String> queue(final String name) {
+        return client.totemic().queue(name, String.class);
+    }
+
+    @Override
+    Topic<String> topic(final String name) {
+        return client.totemic().topic(name, String.class);
+    }
+}

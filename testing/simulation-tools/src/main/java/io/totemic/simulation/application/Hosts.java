@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.TotemicNode;
+import io.totemic.config.ClusterConfig;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.LinkConditions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The hosts of the cluster: which of them the nodelist names, and which are paused. */
+final class Hosts {
+    /** The token of a busy ring never rests, so a faster network would only make a run cost more. */
+    private static final LinkConditions NETWORK = LinkConditions.CALM.delaying(2_500_000L, 500_000L);
+
+    private final SimulatedCluster cluster;
+    private final Function<NodeSet, ClusterConfig> fileOf;
+    private final Map<NodeId, Duration> pausedUntil = new TreeMap<>();
+    private final List<Consumer<NodeId>> onPause = new ArrayList<>();
+    private NodeSet nodes = NodeSet.EMPTY;
+
+    Hosts(final SimulatedCluster cluster, final Function<NodeSet, ClusterConfig> fileOf) {
+        this.cluster = cluster;
+        this.fileOf = fileOf;
+    }
+
+    /** The nodes of the current configuration file. */
+    NodeSet nodes() {
+        return nodes;
+    }
+
+    NodeSet spares() {
+        return cluster.all().minus(nodes);
+    }
+
+    /** Writes a configuration file with these nodes on each of their hosts. */
+    void distribute(final NodeSet listed) {
+        nodes = listed;
+        final ClusterConfig file = fileOf.apply(listed);
+        listed.forEach(node -> cluster.host(node.value()).edit(file));
+    }
+
+    void start(final NodeSet started) {
+        started.forEach(node -> cluster.start(node.value()));
+    }
+
+    /** Switches these hosts off without a word to the others. */
+    void crash(final NodeSet crashed) {
+        crashed.forEach(node -> cluster.crash(node.value()));
+    }
+
+    /** Whether this start of a node has not ended yet. */
+    boolean runs(final TotemicNode node) {
+        final int id = node.self().value();
+        return cluster.view(id).isUp() && cluster.totemic(id).equals(node);
+    }
+
+    void pause(final NodeId node, final Duration time) {
+        cluster.pause(node.value(), time);
+        pausedUntil.merge(node, cluster.now().plus(time), BinaryOperator.maxBy(Duration::compareTo));
+        onPause.forEach(listener -> listener.accept(node));
+    }
+
+    void whenPaused(final Consumer<NodeId> listener) {
+        onPause.add(listener);
+    }
+
+    /** A pause ends with the process that it has stopped. */
+    void onStarted(final NodeId node) {
+        pausedUntil.remove(node);
+    }
+
+    boolean isPaused(final NodeId node) {
+        return cluster.now().compareTo(pausedUntil.getOrDefault(node, Duration.ZERO)) < 0;
+    }
+
+    /** Waits for the end of all pauses, and ends all other faults of the hosts and their network. */
+    void heal() {
+        pausedUntil.values().stream()
+                .max(Duration::compareTo)
+                .filter(end -> end.compareTo(cluster.now()) > 0)
+                .ifPresent(end -> cluster.runFor(end.minus(cluster.now())));
+        cluster.heal().degrade(cluster.all(), cluster.all(), NETWORK);
+    }
+}

@@ -1,0 +1,97 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.TotemicNode;
+import io.totemic.lock.Election;
+import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
+import io.totemic.lock.ProxyLock;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.map.SharedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.queue.QueueSettings;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.WorkQueue;
+import io.totemic.topic.ReplicatedTopic;
+import io.totemic.topic.Topic;
+import io.totemic.topic.TopicSettings;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+
+/** The application on one start of an embedded node. */
+final class NodeInstance extends Instance {
+    private final TotemicNode totemic;
+    private final Hosts hosts;
+    private final MapSettings<String, String> mapSettings;
+    private final Locks locks;
+    private final Map<String, SharedMap<String, String>> maps = new TreeMap<>();
+
+    NodeInstance(
+            final TotemicNode totemic,
+            final Hosts hosts,
+            final MapSettings<String, String> mapSettings,
+            final Findings findings) {
+        super("node " + totemic.self(), findings);
+        this.totemic = totemic;
+        this.hosts = hosts;
+        this.mapSettings = mapSettings;
+        locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
+    }
+
+    TotemicNode totemic() {
+        return totemic;
+    }
+
+    @Override
+    boolean isAlive() {
+        return hosts.runs(totemic);
+    }
+
+    @Override
+    boolean isRunning() {
+        return isAlive() && !hosts.isPaused(totemic.self());
+    }
+
+    @Override
+    Optional<NodeId> node() {
+        return Optional.of(totemic.self());
+    }
+
+    @Override
+    CompletionStage<Optional<Grant>> acquire(final String key, final Duration patience) {
+        return locks.acquire(key, Mode.EXCLUSIVE, patience)
+                .thenApply(attempt -> attempt instanceof Locks.Held held
+                        ? Optional.of(new Grant(held.token(), held::isHeld, held.whenLost(), held::close))
+                        : Optional.empty());
+    }
+
+    @Override
+    Election election(final String name) {
+        return LeaderElection.open(totemic, name);
+    }
+
+    @Override
+    SharedMap<String, String> map(final String name) {
+        maps.values().removeIf(SharedMap::isClosed);
+        return maps.computeIfAbsent(name, absent -> ReplicatedMap.open(totemic, name, mapSettings));
+    }
+
+    @Override
+    WorkQueue<String> queue(final String name) {
+        return ReplicatedQueue.open(totemic, name, QueueSettings.of(String.class));
+    }
+
+    @Override
+    Topic<String> topic(final String name) {
+        return ReplicatedTopic.open(
+                totemic, name, TopicSettings.of(String.class).durable());
+    }
+}

@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.Replicas;
+import io.totemic.TotemicNode;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.core.StateLabel;
+import io.totemic.simulation.SimulatedHost;
+import io.totemic.spi.ReplicaCommand;
+import io.totemic.storage.FrozenState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The operator takes a backup under load, and later restores it into a new cluster on any of the hosts. */
+final class Restore implements Episode {
+    private static final Duration LATER_MAX = Duration.ofSeconds(3);
+
+    /** The format in which a replica exports its label. */
+    private static final int LABEL_FORMAT = 2;
+
+    @Override
+    public void play(final Cast cast) {
+        final Stage stage = cast.stage();
+        final Hosts hosts = stage.hosts();
+        final Duration began = stage.now();
+        final NodeId source = stage.anyOf(hosts.nodes());
+        final List<StateCommands.Saved> backup = backUp(stage, source);
+        stage.runFor(stage.upTo(LATER_MAX));
+        if (stage.isDrawn(2)) {
+            hosts.crash(hosts.nodes());
+        } else {
+            cast.operator().stop(hosts.nodes());
+        }
+        stage.runFor(stage.limits().takeover());
+        cast.application().mayHaveLost(began);
+
+        hosts.distribute(
+                stage.isDrawn(2) ? hosts.nodes() : stage.someOf(stage.cluster().all(), Setup.NODES_MIN));
+        stage.findings().tell("restore on nodes " + hosts.nodes());
+        for (final NodeId node : hosts.nodes()) {
+            final SimulatedHost host = stage.cluster().host(node.value());
+            StateCommands.setAside(host, node);
+            StateCommands.restore(host, backup);
+            if (!node.equals(source)) {
+                stage.cluster().copyKeys(source.value(), node.value());
+            }
+        }
+        hosts.start(hosts.nodes());
+    }
+
+    private static List<StateCommands.Saved> backUp(final Stage stage, final NodeId source) {
+        final TotemicNode node = stage.totemic(source);
+        final long takenAtMs = stage.cluster().wallClocks().now().toEpochMilli();
+        final List<StateCommands.Saved> backup = new ArrayList<>();
+        for (final Replicas.Status status : node.replicas().status()) {
+            if (StateCommands.isDurable(status.group())) {
+                final ReplicaCommand.Exported exported =
+                        stage.resultOf(node.services().registry().export(status.group()));
+                try (FrozenState state = exported.state()) {
+                    backup.add(new StateCommands.Saved(
+                            status.group(),
+                            StateLabel.decode(exported.label(), LABEL_FORMAT).version(),
+                            state.encode().takeRest(),
+                            takenAtMs));
+                }
+            }
+        }
+        return backup;
+    }
+}

@@ -1,0 +1,89 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * What a seed draws before the first node starts.
+ *
+ * @param nodes the first nodelist; the other hosts are spares
+ * @param keepers the hosts that run a keeper in place of the application
+ * @param initialSeq the seq behind which each ring begins; 0 for young rings
+ * @param isOlderBuild whether the nodes begin with the previous build, and are upgraded first
+ * @param pause the mean time between two calls of one instance to one service
+ */
+record Setup(
+        NodeSet nodes,
+        NodeSet keepers,
+        int initialSeq,
+        boolean hasSmallBudget,
+        boolean isEncrypted,
+        boolean isOlderBuild,
+        Duration pause) {
+
+    static final int NODES_MIN = 3;
+    static final long SMALL_BUDGET_BYTES = 2L << 20;
+
+    /** An old ring passes its wrap within the first seconds of its load. */
+    private static final int FRAMES_TO_WRAP_MIN = 100;
+
+    private static final int FRAMES_TO_WRAP_MAX = 1_000;
+
+    static Setup drawn(final NodeSet hosts, final SplittableRandom random) {
+        final NodeSet nodes =
+                hosts.size() > NODES_MIN && random.nextInt(3) > 0 ? hosts.minus(anyOf(hosts, random)) : hosts;
+        final NodeSet keepers =
+                switch (random.nextInt(4)) {
+                    case 0 -> hosts;
+                    case 1 -> NodeSet.of(anyOf(nodes, random));
+                    default -> NodeSet.EMPTY;
+                };
+        final int framesToWrap = random.nextInt(FRAMES_TO_WRAP_MIN, FRAMES_TO_WRAP_MAX);
+        final int initialSeq =
+                switch (random.nextInt(8)) {
+                    case 0 -> Integer.MAX_VALUE - framesToWrap;
+                    case 1, 2 -> -framesToWrap;
+                    default -> 0;
+                };
+        return new Setup(
+                nodes,
+                keepers,
+                initialSeq,
+                random.nextInt(4) == 0,
+                random.nextInt(6) == 0,
+                random.nextInt(12) == 0,
+                Duration.ofMillis(random.nextBoolean() ? 600 : 2_000));
+    }
+
+    private static NodeId anyOf(final NodeSet nodes, final SplittableRandom random) {
+        return nodes.get(random.nextInt(nodes.size()));
+    }
+
+    boolean hasOnlyKeepers() {
+        return nodes.isSubsetOf(keepers);
+    }
+
+    boolean hasOldRings() {
+        return initialSeq != 0;
+    }
+
+    /** What is special about this run. */
+    List<String> traits() {
+        return Stream.of(
+                        keepers.isEmpty() ? "" : hasOnlyKeepers() ? "only keepers" : "one keeper",
+                        initialSeq == 0 ? "" : "rings near " + (initialSeq > 0 ? "2^31" : "2^32"),
+                        hasSmallBudget ? "a small budget" : "",
+                        isEncrypted ? "encryption" : "",
+                        isOlderBuild ? "an older build" : "")
+                .filter(trait -> !trait.isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Backup;
+import io.totemic.replicated.core.StateLabel;
+import io.totemic.replicated.core.Version;
+import io.totemic.simulation.SimulatedHost;
+import io.totemic.storage.Disk;
+import io.totemic.storage.RecordFile;
+import io.totemic.storage.RecordFiles;
+import io.totemic.storage.StoredState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+
+/** What {@code totemic state} and {@code totemic data restore} do to the directory of a simulated host that is down. */
+final class StateCommands {
+    private static final List<String> DURABLE = List.of("totemic.map/", "totemic.queue/", "totemic.topic/");
+
+    /** The command skips the revisions of a day, for the sake of older builds. */
+    private static final long SKIPPED_REVISIONS = Duration.ofDays(1).toMillis() << 14;
+
+    /** One state in a backup. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Saved(String group, Version version, byte[] snapshot, long takenAtMs) {}
+
+    private StateCommands() {}
+
+    /** Whether the application stores the state of this group. */
+    static boolean isDurable(final String group) {
+        return DURABLE.stream().anyMatch(group::startsWith);
+    }
+
+    static void setAside(final SimulatedHost host, final NodeId node) {
+        final SortedMap<String, byte[]> directory = host.copyDirectory();
+        directory.keySet().removeIf(name -> name.startsWith(SimulatedHost.REPLICAS));
+        host.putDirectory(directory);
+        forgetCluster(host, node);
+    }
+
+    static void adopt(final SimulatedHost host, final NodeId node) {
+        final Disk disk = host.replicaFiles();
+        try {
+            for (final String name : disk.names()) {
+                if (name.endsWith(".state")) {
+                    adopt(disk, name);
+                }
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        forgetCluster(host, node);
+    }
+
+    private static void adopt(final Disk disk, final String name) throws IOException {
+        final List<StateLabel> labels = new ArrayList<>();
+        new RecordFile(disk, name).readInPieces((record, format) -> {
+            if (labels.isEmpty()) {
+                labels.add(StateLabel.decode(record.takeRest(), format).adopted());
+            }
+        });
+        final RecordFile file = new RecordFile(disk, name);
+        file.replaceFirst(labels.get(0).format(), labels.get(0).encode());
+        file.close();
+    }
+
+    private static void forgetCluster(final SimulatedHost host, final NodeId node) {
+        final SortedMap<String, byte[]> directory = host.copyDirectory();
+        StoredState.rosterFiles(host.files(), node).forEach(directory::remove);
+        host.putDirectory(directory);
+    }
+
+    static void restore(final SimulatedHost host, final List<Saved> backup) {
+        for (final Saved state : backup) {
+            final StateLabel label =
+                    Backup.labelOf(state.group, state.version.restored(state.takenAtMs, SKIPPED_REVISIONS));
+            final RecordFile file = new RecordFile(host.replicaFiles(), RecordFiles.nameOf(state.group));
+            try {
+                file.replace(label.format(), label.encode(), List.of(ByteSource.of(state.snapshot)));
+                file.close();
+            } catch (final IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.application;
+
+import io.totemic.config.TotemConfig;
+import java.time.Duration;
+
+/**
+ * How long the cluster may take. Each limit is a formula of the manual over the configuration file. None comes from the
+ * product, which would otherwise excuse its own delays.
+ */
+final class TimeLimits {
+    /** The session of a client runs out after 10 s, and the locks of a lost node's clients wait for 3 s more. */
+    static final Duration CLIENT = Duration.ofSeconds(13);
+
+    /** The longest ban lasts 160 s, and can be doubled while the ring stands still. */
+    static final Duration RETURN = Duration.ofSeconds(2 * 160);
+
+    /** A call that a fault has left waiting ends after 30 s, and then the session of its client may have to. */
+    static final Duration CALLS = Duration.ofSeconds(30).plus(CLIENT);
+
+    /** A node waits up to 20 s for its holders, and as long again for the others to have its state. */
+    static final Duration STOP = Duration.ofSeconds(2 * 20 + 1);
+
+    /** An application's own turn: a request for a lock, a read, some work and a write. */
+    private static final Duration TURN = Duration.ofMillis(1_500);
+
+    private static final Duration TIME_TO_STOP = Duration.ofSeconds(1);
+
+    /** Two changes of the ring take about twenty rotations each, and the four calls of a turn up to four each. */
+    private static final int ROTATIONS = 2 * 20 + 4 * 4;
+
+    private final Duration token;
+    private final Duration consensus;
+    private final Duration hold;
+    private final Duration silence;
+
+    TimeLimits(final TotemConfig totem, final Duration silence) {
+        token = Duration.ofMillis(totem.tokenMs());
+        consensus = Duration.ofMillis(totem.consensusMs());
+        hold = Duration.ofMillis(totem.holdMs());
+        this.silence = silence;
+    }
+
+    Duration takeover() {
+        return silence.isZero() ? token.plus(consensus).plus(hold) : silence.plus(TIME_TO_STOP);
+    }
+
+    Duration longestRoundTrip() {
+        return (silence.isZero() ? token : silence).dividedBy(3);
+    }
+
+    /** The longest of the deadlines after which a sick node is left out. */
+    Duration exclusion() {
+        return silence.isZero() ? token.multipliedBy(4).dividedBy(3).plus(consensus) : silence.multipliedBy(2);
+    }
+
+    /** The longest of the deadlines after which a sick node is named: that of a replica that stores nothing. */
+    Duration naming() {
+        return (silence.isZero() ? consensus : silence).multipliedBy(5).plus(TURN);
+    }
+
+    /**
+     * The longest time for which a lock, an office, a role or a job may stand still.
+     *
+     * @param exclusions how many deadlines for sick nodes may follow each other
+     * @param distance what members that are far away, but near enough to stay, add to a rotation
+     */
+    Duration standstill(final int exclusions, final Duration distance) {
+        final Duration lease = silence.isZero() ? consensus : silence;
+        return exclusion()
+                .plus(lease)
+                .multipliedBy(exclusions)
+                .plus(takeover())
+                .plus(TURN)
+                .plus(distance.multipliedBy(ROTATIONS));
+    }
+}
