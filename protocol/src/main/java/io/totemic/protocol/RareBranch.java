@@ -17,24 +17,173 @@ import java.util.Optional;
 @InternalApi
 @SuppressWarnings("ImmutableEnumChecker") // the mark is the purpose of this type
 public enum RareBranch {
-// Membership
+    // Membership
 
-// Ordering
+    /** A member accuses nodes that a majority knows to be sound, and is excluded itself. */
+    FALSE_ACCUSER_EXCLUDED,
 
-// Quorum and leases
+    /** A node from outside would take members from a ring with a majority. */
+    STRANGER_WOULD_DROP_MEMBERS,
 
-// Groups
+    /** A node that keeps missing frames leaves its ring. */
+    NODE_FAILS_TO_RECEIVE,
 
-// Replication
+    /** A node commits while its own JOIN is still put off. */
+    JOIN_SENT_JUST_BEFORE_COMMIT,
 
-// Maps
+    /** A JOIN would split a majority that has already agreed. */
+    JOIN_WOULD_SPLIT_MAJORITY,
 
-// Locks
+    /** All candidates have agreed, but their representative sends no commit token. */
+    COMMIT_TOKEN_NEVER_SENT,
 
-// Roles
+    /** The process of a member ends while the commit token goes round. */
+    MEMBER_ENDS_IN_COMMIT,
 
-// Queues and topics
-;
+    /** The commit token is lost despite its retransmissions. */
+    COMMIT_TOKEN_LOST,
+
+    /** The process of a member ends while the old frames are exchanged. */
+    MEMBER_ENDS_IN_RECOVERY,
+
+    /** The token is lost while the old frames are exchanged. */
+    TOKEN_LOST_IN_RECOVERY,
+
+    /** A node keeps missing frames while the old ones are exchanged. */
+    FAILURE_TO_RECEIVE_IN_RECOVERY,
+
+    // Ordering
+
+    /** Frames were numbered for a ring whose formation has failed since. */
+    FRAMES_OF_A_FAILED_ATTEMPT,
+
+    /** A node gives up a recovery that another member may have completed. */
+    RECOVERY_ENDS_WITH_OBLIGATIONS,
+
+    /** A forward is out of order, too long, or beyond the window of its writer. */
+    SEQUENCER_REFUSES_A_FORWARD,
+
+    /** A ring ends while its deliveries wait for the decision on quorum. */
+    RING_ENDS_BEFORE_ITS_VERDICT,
+
+    /** A reload changes the consensus timeout while the members synchronise. */
+    TIMEOUT_CHANGES_IN_THE_BARRIER,
+
+    // Quorum and leases
+
+    /** A node returns whose state may say that the holders here have lost. */
+    TAKEOVER_DELAYED_BY_A_RETURN,
+
+    /** Votes change by hand, so that a lease needs the promises of all members. */
+    MAJORITY_IN_DOUBT,
+
+    /** A promise has held back the votes of a node until its ring has ended. */
+    VOTES_SENT_AFTER_THE_RING_ENDED,
+
+    /** The lease runs out although the ring still stands. */
+    LEASE_LAPSES_ON_A_RING,
+
+    /** Only the pulse of another member tells of the end of a process. */
+    END_LEARNT_FROM_A_PEER,
+
+    /** A member has the roster of another cluster. */
+    MEMBER_OF_ANOTHER_CLUSTER,
+
+    /** A member has missed a change of nodes or votes. */
+    MEMBER_WITH_AN_OLD_ROSTER,
+
+    /** The operator gives up the absent nodes of a cluster with a quorum device. */
+    NODES_GIVEN_UP_BESIDE_A_DEVICE,
+
+    /** A member stores a change of the roster after the others have gone on. */
+    PLEDGE_MADE_UP_LATE,
+
+    /** A change of the roster is interrupted, and continues on the next ring. */
+    PLEDGE_CARRIED_TO_A_NEW_RING,
+
+    /** A majority changes the roster without a member that cannot store it. */
+    ROSTER_CHANGES_WITHOUT_A_MEMBER,
+
+    /** A node is banned because it pauses again and again. */
+    STALLING_NODE_BANNED,
+
+    /** Banned nodes may return early, because they are needed. */
+    BANNED_NODES_READMITTED,
+
+    // Groups
+
+    /** A transitional configuration overtakes the announcement of its regular one. */
+    RING_ENDS_BEFORE_IT_IS_ANNOUNCED,
+
+    /** A member ends when all parts of its long message are on their way. */
+    SENDER_DIES_BEHIND_A_LONG_MESSAGE,
+
+    /** A member that takes no events is put out of its group. */
+    MEMBER_EVICTED,
+
+    /** A change of the ring tears a long message. */
+    LONG_MESSAGE_TORN,
+
+    // Replication
+
+    // Maps
+
+    // Locks
+
+    /** A request or release may or may not have been executed. */
+    LOCK_COMMAND_WITHOUT_OUTCOME,
+
+    /** The table begins anew while a request is on its way. */
+    TABLE_BEGINS_ANEW_UNDER_A_REQUEST,
+
+    /** The table was interrupted between a request and its answer. */
+    LOCK_ANSWER_OVERTAKEN,
+
+    /** The table has a request that its node had already given up. */
+    FORGOTTEN_REQUEST_FOUND,
+
+    /** A request that was sent twice holds the lock again after a loss. */
+    LOCK_HELD_UNDER_ANOTHER_TOKEN,
+
+    /** A suspended holder gets its lock back, because nobody had it meanwhile. */
+    SUSPENDED_HOLDER_CONTINUES,
+
+    /** Locks pass on from a node that still runs, but whose replica stands aside. */
+    TAKEOVER_FROM_A_BLOCKED_REPLICA,
+
+    // Roles
+
+    /** The lock table refuses the request for a role. */
+    LOCK_OF_A_ROLE_REFUSED,
+
+    /** A role is lost before its listener could be told that it is active. */
+    ROLE_LOST_BEFORE_ITS_START,
+
+    /** A call of the listener outlasts its timeout. */
+    ROLE_LISTENER_OVERDUE,
+
+    /** A standby leaves the queue of a lock for a node that is planned before it. */
+    STANDBY_LETS_ANOTHER_PASS,
+
+    // Queues and topics
+
+    /** A job is taken back because the node of its consumer was lost. */
+    JOB_OF_A_LOST_CONSUMER,
+
+    /** A consumer reports the end of a job whose claim it has lost. */
+    JOB_SETTLED_TOO_LATE,
+
+    /** The next occurrence of a repeated job is already past when it is planned. */
+    OCCURRENCES_MISSED,
+
+    /** A job is claimed for a consumer that has closed or has no free slot. */
+    CLAIM_WITHOUT_A_FREE_SLOT,
+
+    /** A publisher repeats an event that subscribers may have had in a lost life. */
+    EVENT_OF_A_LOST_LIFE_REPEATED,
+
+    /** A new life finds events that may never have been confirmed. */
+    UNCONFIRMED_EVENTS_MOVED;
 
     private final String whyNotSimulated;
     private volatile boolean isReached;

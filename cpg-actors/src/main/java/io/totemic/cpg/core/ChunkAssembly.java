@@ -4,6 +4,7 @@
  */
 package io.totemic.cpg.core;
 
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Payload;
 import java.nio.ByteBuffer;
@@ -102,6 +103,7 @@ final class ChunkAssembly {
     void tear(final Predicate<GroupMember> senders) {
         final int before = chains.size();
         chains.keySet().removeIf(senders);
+        RareBranch.LONG_MESSAGE_TORN.reachIf(chains.size() < before);
         restartedMessages += before - chains.size();
     }
 

@@ -12,6 +12,7 @@ import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.ChangeReason;
@@ -337,6 +338,7 @@ public final class ClosedGroups {
         } else {
             // Its regular configuration has not been announced yet. If the rest of the synchronisation is delivered,
             // both will be.
+            RareBranch.RING_ENDS_BEFORE_IT_IS_ANNOUNCED.reach();
             early = transitional;
         }
         return null;
@@ -505,6 +507,7 @@ public final class ClosedGroups {
         if (local.large == null) {
             if (added != null && added.whole() != null) {
                 // The sender died when the whole message was already on its way.
+                RareBranch.SENDER_DIES_BEHIND_A_LONG_MESSAGE.reach();
                 answerOwn(message, local, out);
             }
             return;
@@ -645,6 +648,7 @@ public final class ClosedGroups {
         for (final LocalMember local : List.copyOf(receivers.values())) {
             if (local.subscription.isClosed() && change.left().containsKey(local.member)) {
                 // The member was evicted; this is the last event that it receives.
+                RareBranch.MEMBER_EVICTED.reach();
                 out.add(new CpgEffect.Tell(local.member, event));
             } else if (local.isJoined) {
                 tell(local, event, nowNs, out);

@@ -6,6 +6,7 @@ package io.totemic.membership.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 
@@ -72,6 +73,7 @@ final class Commit extends MembershipState {
     @Override
     void onEnded(final NodeId node, final long nowNs, final Effects<MembershipEffect> out) {
         if (token.members().contains(node)) {
+            RareBranch.MEMBER_ENDS_IN_COMMIT.reach();
             fsm.enterGatherWithout(node, nowNs, out);
         }
     }
@@ -87,6 +89,7 @@ final class Commit extends MembershipState {
     @Override
     void onDeadline(final MembershipDeadline deadline, final long nowNs, final Effects<MembershipEffect> out) {
         if (deadline == MembershipDeadline.COMMIT_TOKEN_LOSS) {
+            RareBranch.COMMIT_TOKEN_LOST.reach();
             fsm.enterGather(GatherReason.TOKEN_LOST_IN_COMMIT, nowNs, out);
         } else if (deadline == MembershipDeadline.COMMIT_TOKEN_RETRANSMIT) {
             fsm.sendCommitToken(token, nowNs, out);

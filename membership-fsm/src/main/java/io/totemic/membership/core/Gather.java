@@ -7,6 +7,7 @@ package io.totemic.membership.core;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 
@@ -52,6 +53,7 @@ final class Gather extends MembershipState {
             // each other's JOINs forever.
             final ProcessSets before = fsm.sets();
             if (wouldSplitMajority(join)) {
+                RareBranch.JOIN_WOULD_SPLIT_MAJORITY.reach();
                 fsm.exclude(NodeSet.of(join.sender()));
             } else {
                 fsm.merge(join, nowNs);
@@ -158,6 +160,7 @@ final class Gather extends MembershipState {
             case GATHER_TOKEN_LOSS -> {
                 // Consensus was reached, but the representative has not sent a commit token. Nodes that have been
                 // silent since are excluded.
+                RareBranch.COMMIT_TOKEN_NEVER_SENT.reach();
                 excludeSilent();
                 fsm.enterGather(GatherReason.CONSENSUS_TIMEOUT_AGREED, nowNs, out);
             }

@@ -6,6 +6,7 @@ package io.totemic.membership.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -64,17 +65,20 @@ final class Recovery extends MembershipState {
     @Override
     void onEnded(final NodeId node, final long nowNs, final Effects<MembershipEffect> out) {
         if (plan.members().contains(node)) {
+            RareBranch.MEMBER_ENDS_IN_RECOVERY.reach();
             fsm.enterGatherWithout(node, nowNs, out);
         }
     }
 
     @Override
     void onTokenLost(final long nowNs, final Effects<MembershipEffect> out) {
+        RareBranch.TOKEN_LOST_IN_RECOVERY.reach();
         fsm.enterGather(GatherReason.TOKEN_LOST_IN_RECOVERY, nowNs, out);
     }
 
     @Override
     void onFailedToReceive(final long nowNs, final Effects<MembershipEffect> out) {
+        RareBranch.FAILURE_TO_RECEIVE_IN_RECOVERY.reach();
         fsm.enterGatherHavingFailedToReceive(nowNs, out);
     }
 

@@ -11,6 +11,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -262,6 +263,7 @@ final class RingFormation {
 
     void merge(final Join join, final long nowNs) {
         if (isFalseAccusation(join)) {
+            RareBranch.FALSE_ACCUSER_EXCLUDED.reach();
             exclude(NodeSet.of(join.sender()));
             return;
         }
@@ -302,6 +304,7 @@ final class RingFormation {
         final boolean dropsMembers =
                 !join.failedList().and(sets.candidates()).and(installedMembers).isEmpty();
         if (dropsMembers && isMajorityRing()) {
+            RareBranch.STRANGER_WOULD_DROP_MEMBERS.reach();
             exclude(NodeSet.of(join.sender()));
         } else if (!dropsMembers
                 && (isMajorityRing() || isMajority(join.procList().minus(join.failedList())))) {
@@ -400,6 +403,7 @@ final class RingFormation {
     }
 
     void enterGatherHavingFailedToReceive(final long nowNs, final Effects<MembershipEffect> out) {
+        RareBranch.NODE_FAILS_TO_RECEIVE.reach();
         hasFailedToReceive = true;
         exclude(NodeSet.of(self()));
         enterGather(GatherReason.FAILED_TO_RECEIVE, nowNs, out);
@@ -440,6 +444,7 @@ final class RingFormation {
         Invariants.check(
                 token.ringId().isYoungerThan(ringId.seq()), "ring %s is not younger than %s", token.ringId(), ringId);
         if (deadlines.isArmed(MembershipDeadline.SEND_JOIN)) {
+            RareBranch.JOIN_SENT_JUST_BEFORE_COMMIT.reach();
             // The other nodes must have heard this one before they accept the token.
             sendJoinNow(nowNs, out);
         }

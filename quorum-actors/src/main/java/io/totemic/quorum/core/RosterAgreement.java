@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.QuorumExplanation;
+import io.totemic.protocol.RareBranch;
 import io.totemic.quorum.core.RosterRecord.Pledge;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -178,10 +179,12 @@ final class RosterAgreement {
         for (final Claimant member : members) {
             final VoteTally tally = tallies.get(member.node());
             if (choice.strangers().contains(member.node())) {
+                RareBranch.MEMBER_OF_ANOTHER_CLUSTER.reach();
                 outdated.add(member.node());
                 tally.track(0);
                 tally.startWith(countedBy(member));
             } else if (latest.number() > 0 && !latest.hasSameRoster(member.record())) {
+                RareBranch.MEMBER_WITH_AN_OLD_ROSTER.reach();
                 outdated.add(member.node());
                 tally.follow(latest.agreed());
             }
@@ -240,6 +243,7 @@ final class RosterAgreement {
     }
 
     private void giveUpAbsentNodes() {
+        RareBranch.NODES_GIVEN_UP_BESIDE_A_DEVICE.reach();
         // Where the device gives quorum by the next roster, it stays needed: the absent nodes of that one may be new.
         Stream.concat(Stream.ofNullable(next), vetoes.counts().stream())
                 .filter(count -> !count.isQuorate())
@@ -295,6 +299,7 @@ final class RosterAgreement {
                 && stored.pledge().filter(change::equals).isPresent()) {
             awaited.add(new QuorumMessage.RosterPledged(latest.number() + 1, ringSeq));
         } else if (pledges.isMadeUpBy(self, stored)) {
+            RareBranch.PLEDGE_MADE_UP_LATE.reach();
             awaited.add(new QuorumMessage.RosterPledged(stored.number(), ringSeq));
         }
         if (vetoes != null
@@ -342,9 +347,11 @@ final class RosterAgreement {
                 promise(new Pledge(ringSeq, wish), out);
             }
         } else if (change != null && change.ringSeq() != ringSeq) {
+            RareBranch.PLEDGE_CARRIED_TO_A_NEW_RING.reach();
             promise(change.in(ringSeq), out);
         }
         if (change != null && hasEnoughPledges() && next.isQuorate()) {
+            RareBranch.ROSTER_CHANGES_WITHOUT_A_MEMBER.reachIf(!pledges.areComplete());
             latest = latest.followedBy(change.roster());
             keep(latest, out);
             current = next;

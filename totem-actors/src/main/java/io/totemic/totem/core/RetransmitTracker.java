@@ -10,6 +10,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
@@ -192,6 +193,7 @@ public final class RetransmitTracker {
                 : installed != null && ringId.equals(installed.ringId) ? installed : null;
         if (frames == null) {
             // Numbered for an attempt that has failed since.
+            RareBranch.FRAMES_OF_A_FAILED_ATTEMPT.reach();
             droppedFrames += originated.size();
             return;
         }
@@ -221,6 +223,7 @@ public final class RetransmitTracker {
     public void onSuspend(final Effects<TrackerEffect> out) {
         if (mode == Mode.RECOVERING && installed != null && recovering.isRecovered()) {
             // Another member may have completed the attempt, and then delivers frames that this node has acknowledged.
+            RareBranch.RECOVERY_ENDS_WITH_OBLIGATIONS.reach();
             installed.oblige(transitional);
         }
         if (installed != null) {

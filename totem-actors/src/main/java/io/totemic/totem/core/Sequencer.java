@@ -8,6 +8,7 @@ import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.Forward;
@@ -119,6 +120,7 @@ public final class Sequencer {
                 || forward.packet().length > token.reservation().packetBytes()
                 || waitingBytes[writer] >= Forwarder.WINDOW_BYTES) {
             // Nothing is forwarded twice. The writer sends it itself when it has the token.
+            RareBranch.SEQUENCER_REFUSES_A_FORWARD.reach();
             onWanted(out);
             return false;
         }

@@ -11,6 +11,7 @@ import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
@@ -75,6 +76,7 @@ public final class SyncBarrier {
         notifySuspended(out);
         if (!waiting.isEmpty()) {
             // The configuration that this ends may still be waiting: services are notified again after it.
+            RareBranch.RING_ENDS_BEFORE_ITS_VERDICT.reach();
             waiting.addLast(new Suspension());
         }
     }
@@ -218,6 +220,7 @@ public final class SyncBarrier {
         out.add(new BarrierEffect.ReportSynchronised(configuration));
         if (!isTimeoutTold) {
             // It has changed since this node contributed.
+            RareBranch.TIMEOUT_CHANGES_IN_THE_BARRIER.reach();
             tellConsensusTimeout(out);
         }
     }

@@ -14,6 +14,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Pulse;
@@ -207,6 +208,7 @@ public final class Lease {
         final boolean haveStayed =
                 continuity.haveStayed(hasPromisedLease() ? ring.joined().minus(restarted) : ring.joined());
         if (hadLease && !haveStayed) {
+            RareBranch.TAKEOVER_DELAYED_BY_A_RETURN.reach();
             earlier.delayTakeover(nowNs + marginNs());
         }
         return haveStayed && isProtected(nowNs);
@@ -288,6 +290,7 @@ public final class Lease {
     /** The votes are changing, so that it is not known which rings can be primary next. */
     public void onVotesInDoubt() {
         if (primary != null && primary.isMajorityEnough()) {
+            RareBranch.MAJORITY_IN_DOUBT.reach();
             primary = primary.needingAll();
             recount();
         }
@@ -351,6 +354,7 @@ public final class Lease {
     private void contribute(final byte[] ownVotes, final long nowNs, final Effects<LeaseEffect> out) {
         votes = Optional.empty();
         if (isHoldingBack()) {
+            RareBranch.VOTES_SENT_AFTER_THE_RING_ENDED.reachIf(hasRingEnded());
             phase = hasRingEnded() ? Phase.SUSPENDED : Phase.CONTRIBUTED;
         }
         contributedSilenceNs = settings.silenceNs();
@@ -371,6 +375,7 @@ public final class Lease {
      */
     public long checkLapse(final long nowNs, final Effects<LeaseEffect> out) {
         if (nowNs >= lapseNs() || hasOutdatedSilence()) {
+            RareBranch.LEASE_LAPSES_ON_A_RING.reachIf(nowNs >= lapseNs());
             out.add(new LeaseEffect.Regroup(installed.ringId(), nowNs >= lapseNs()));
             phase = Phase.LAPSED;
         }

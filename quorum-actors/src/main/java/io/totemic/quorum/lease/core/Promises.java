@@ -7,6 +7,7 @@ package io.totemic.quorum.lease.core;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.message.Pulse;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -159,6 +160,7 @@ final class Promises {
             promise.hasEnded |= promise.life == life;
         }
         if (isKnown) {
+            RareBranch.END_LEARNT_FROM_A_PEER.reachIf(isHearsay);
             if (endedLives.size() == Pulse.ENDED_MAX) {
                 endedLives.removeFirst();
             }

@@ -9,6 +9,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.message.Pulse;
 import java.util.ArrayList;
@@ -240,6 +241,7 @@ final class Suspicions {
     NodeSet keptOut(final Accusations now, final long nowNs, final Effects<SilenceEffect> out) {
         final NodeSet absent = known().minus(members);
         if (nowNs < readmittingUntilNs) {
+            RareBranch.BANNED_NODES_READMITTED.reach();
             return absent.and(now.byAnybody().late());
         }
         for (final NodeId node : absent) {
@@ -249,6 +251,7 @@ final class Suspicions {
                 lookAgain();
             }
             if (holdNs > 0) {
+                RareBranch.STALLING_NODE_BANNED.reach();
                 out.add(new SilenceEffect.Banned(node, holdNs));
             }
         }

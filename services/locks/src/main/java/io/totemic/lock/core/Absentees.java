@@ -6,6 +6,7 @@ package io.totemic.lock.core;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import java.util.function.Predicate;
 
 /**
@@ -43,6 +44,7 @@ public final class Absentees {
     /** A node of this ring loses its locks, and needs the delay to stop their holders. */
     public void onReplicaAside() {
         isPastAwaited = true;
+        RareBranch.TAKEOVER_FROM_A_BLOCKED_REPLICA.reach();
     }
 
     /** The delay since the loss of {@code node} has expired. */

@@ -8,6 +8,7 @@ import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.util.LinkedHashSet;
@@ -318,16 +319,19 @@ public final class TableRequests {
         }
         request.isAsking = false;
         if (outcome == null) {
+            RareBranch.LOCK_COMMAND_WITHOUT_OUTCOME.reach();
             compareLater(number, out);
         } else if (request.stage == Stage.WAITING) {
             if (outcome == Outcome.STARTING || (outcome == Outcome.BUSY && state.isStarting())) {
                 // The table began anew while the request was on its way.
+                RareBranch.TABLE_BEGINS_ANEW_UNDER_A_REQUEST.reach();
                 compareLater(number, out);
             } else if (outcome == Outcome.FULL || outcome == Outcome.BUSY) {
                 end(number, outcome == Outcome.FULL ? Notice.FULL : busyOrTakeover(request), out);
                 compareIfInForce(number, out);
             } else if (request.isInterrupted) {
                 // The request may have been removed again, and that state may have overtaken this answer.
+                RareBranch.LOCK_ANSWER_OVERTAKEN.reach();
                 compareLater(number, out);
             }
         } else if (outcome != Outcome.GONE || !isReleaseOnItsWay(number, request)) {
@@ -392,6 +396,7 @@ public final class TableRequests {
         if (owner.replica().equals(self)
                 && !requests.containsKey(owner.requestNumber())
                 && state.queue(key).line().contains(owner)) {
+            RareBranch.FORGOTTEN_REQUEST_FOUND.reach();
             final Request forgotten = new Request(key, false, true);
             forgotten.stage = Stage.OVER;
             requests.put(owner.requestNumber(), forgotten);
@@ -456,12 +461,14 @@ public final class TableRequests {
         }
         if (!isHeld || !queue.token().equals(request.token)) {
             // A request that was sent twice can be in the queue again after the lock was lost.
+            RareBranch.LOCK_HELD_UNDER_ANOTHER_TOKEN.reachIf(isHeld);
             end(number, Notice.LOST, out);
             compare(number, out);
             return;
         }
         if ((request.stage == Stage.SUSPENDED || isDowngraded) && !isLeaving) {
             // Nobody else has held the lock in between.
+            RareBranch.SUSPENDED_HOLDER_CONTINUES.reachIf(!isDowngraded);
             hold(number, request, queue, out);
         } else {
             tellWanted(number, request, queue, out);

@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Starts;
@@ -253,6 +254,7 @@ public final class Transition {
             if (isPlanned) {
                 giveBack(jobs.byId().get(id));
             } else {
+                RareBranch.JOB_OF_A_LOST_CONSUMER.reach();
                 fail(
                         jobs.byId().get(id),
                         consumer.policy(),
@@ -291,6 +293,7 @@ public final class Transition {
     private boolean settle(final QueueCommand.Settlement settlement) {
         final StoredJob job = claimed(settlement.claim());
         if (job == null) {
+            RareBranch.JOB_SETTLED_TOO_LATE.reach();
             return false;
         }
         final RetryPolicy policy = release(job, false);
@@ -381,6 +384,7 @@ public final class Transition {
                     job.covering(next.atMs(), job.repetition().coveredMs()).in(Phase.TIMED, next.atMs()));
             if (next.atMs() <= clocks.passedMs().orElse(Long.MIN_VALUE)) {
                 // Only new reports cover all the occurrences that were missed.
+                RareBranch.OCCURRENCES_MISSED.reach();
                 clocks = ClockReports.NONE;
             }
         }

@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,6 +98,7 @@ public final class Worker {
         fresh.sort(Comparator.comparingLong(job -> job.holder().readyRank()));
         for (final StoredJob job : fresh) {
             if (isClosed || handlers >= slots) {
+                RareBranch.CLAIM_WITHOUT_A_FREE_SLOT.reach();
                 settle(job.claim(), Ending.RETURNED, "");
             } else {
                 handlers++;

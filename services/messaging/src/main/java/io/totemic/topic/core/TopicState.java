@@ -4,6 +4,7 @@
  */
 package io.totemic.topic.core;
 
+import io.totemic.protocol.RareBranch;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Timed;
 import java.util.Optional;
@@ -60,6 +61,7 @@ public record TopicState(
             // Subscribers may have had this event in the life that was lost.
             final boolean isOfEarlierLife = !publish.confirmed().equals(Place.NONE)
                     && publish.confirmed().life() != place.life();
+            RareBranch.EVENT_OF_A_LOST_LIFE_REPEATED.reachIf(isOfEarlierLife);
             return isOfEarlierLife
                     ? ignored(place)
                     : confirmedUpTo(publish.confirmed()).publish(publish, place);
@@ -126,6 +128,7 @@ public record TopicState(
         final int moved =
                 tracksConfirmed() ? log.events().tailMap(confirmed, false).size() : 0;
         final Place start = new Place(first.life(), first.index() - moved);
+        RareBranch.UNCONFIRMED_EVENTS_MOVED.reachIf(moved > 0);
         // Within one ring, replicas differ only in how far they got.
         return last.life() < first.life() && start.compareTo(first) < 0
                 ? log.movedBehind(new Break(start, confirmed, first))

@@ -6,6 +6,7 @@ package io.totemic.roles.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RareBranch;
 import io.totemic.roles.core.Duty.Told;
 import io.totemic.roles.core.DutyEffect.Method;
 import io.totemic.roles.core.Lanes.Lane;
@@ -98,6 +99,7 @@ public final class Duties {
 
     /** The table has no room for the request. */
     public void onRefused(final String workload) {
+        RareBranch.LOCK_OF_A_ROLE_REFUSED.reach();
         fail(duties.get(workload));
         review(duties.get(workload));
     }
@@ -110,6 +112,7 @@ public final class Duties {
         if (lanes.leave(duty) == Method.RELEASED) {
             setTold(duty, Told.NOTHING);
         } else if (outcome == Outcome.SKIPPED) {
+            RareBranch.ROLE_LOST_BEFORE_ITS_START.reach();
             setTold(duty, Told.STANDBY);
         }
         review(duty);
@@ -124,6 +127,7 @@ public final class Duties {
     public void onTick() {
         final boolean hasPauseEnded = backOff.onTick();
         final boolean haveLanesChanged = lanes.onTick((duty, method) -> {
+            RareBranch.ROLE_LISTENER_OVERDUE.reach();
             out.add(new DutyEffect.Overdue(duty.workload, method));
             fail(duty);
         });
@@ -245,6 +249,7 @@ public final class Duties {
         final List<NodeId> line = duty.orderOf(seat).line();
         final List<NodeId> ahead = line.subList(0, line.contains(self) ? line.indexOf(self) : Math.min(1, line.size()));
         if (position > 0 && ahead.stream().anyMatch(node -> queue.indexOf(node) > position)) {
+            RareBranch.STANDBY_LETS_ANOTHER_PASS.reach();
             return true;
         }
         // A standby that is no longer planned stays until its replacement is ready.
