@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorPath;
@@ -242,6 +243,14 @@ public final class ReplicaRegistry {
                 .distinct()
                 .sorted(Comparator.comparing(SickNode::node).thenComparing(SickNode::symptom))
                 .toList();
+    }
+
+    /** The groups whose replicas on this node do not respond. */
+    public Set<String> stalledGroups() {
+        return registrations.values().stream()
+                .filter(registration -> !registration.stalled.isEmpty())
+                .map(registration -> registration.status.group())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether the actor with this path is one of the replicas. */

@@ -129,6 +129,7 @@ public enum RareBranch {
     // Maps
 
     // Locks
+    REPLICA_BLOCKS_WHILE_NO_ROUND_WAITS,
 
     /** A request or release may or may not have been executed. */
     LOCK_COMMAND_WITHOUT_OUTCOME,

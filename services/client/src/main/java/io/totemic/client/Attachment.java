@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps a client attached to a node that serves: opens a session, sends its heartbeats, and moves to the next server
- * when the node fails, leaves or has lost quorum. No lock depends on these decisions, only on its lease. Part of the
- * loop.
+ * when the node fails, leaves, has lost quorum or has a blocked replica. No lock depends on these decisions, only on
+ * its lease. Part of the loop.
  */
 final class Attachment {
     /** How long the node may hold back the answer to a heartbeat. It answers earlier to renew a lease. */
@@ -180,7 +180,7 @@ final class Attachment {
             if (status.serving()) {
                 beat(of);
             } else {
-                onTrouble(of, "the node has no quorum");
+                onTrouble(of, "the node has no quorum, or a replica that does not respond");
             }
             if (of.equals(session)) {
                 listener.onStatus(status, sentNs, wasAfterGap);

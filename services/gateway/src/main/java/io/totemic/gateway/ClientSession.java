@@ -8,6 +8,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.lock.Locks;
+import io.totemic.lock.ProxyLock;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
@@ -143,7 +144,9 @@ final class ClientSession {
         try {
             consumers
                     .computeIfAbsent(
-                            call.consumer(), absent -> new SessionConsumer(queue, call.redelivery(), onNews, nowNs))
+                            call.consumer(),
+                            absent ->
+                                    new SessionConsumer(queue, call.state().group(), call.redelivery(), onNews, nowNs))
                     .resize(call.slots());
             return new Answer.Done();
         } catch (final IllegalStateException noRoom) {
@@ -268,6 +271,14 @@ final class ClientSession {
 
     int locks() {
         return locks.size();
+    }
+
+    /** Whether a lock or a consumer of this session is in one of these groups. */
+    boolean dependsOnAny(final Set<String> groups) {
+        return !groups.isEmpty()
+                && (locks.values().stream()
+                                .anyMatch(lock -> groups.contains(ProxyLock.groupOf(States.tableOf(lock.call))))
+                        || consumers.values().stream().anyMatch(consumer -> groups.contains(consumer.group)));
     }
 
     boolean uses(final Locks table) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -74,6 +75,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final QueueRequests queues = new QueueRequests(running);
     private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
     private final List<Arrival> opening = new ArrayList<>();
+    private Set<String> stalledGroups = Set.of();
     private boolean isLeaving;
     private long leavingSinceNs;
     private boolean isClosed;
@@ -149,6 +151,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private void onTick(final long nowNs) {
+        stalledGroups = node.services().registry().stalledGroups();
         opening.removeIf(this::tryToMake);
         watches.onTick();
         running.onTick(nowNs);
@@ -172,7 +175,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private void review(final ClientSession session) {
-        session.review(isServing(), isLeaving, clock.nowNs());
+        // A client whose replica is blocked here would wait for ever, and is better off on another node.
+        session.review(isServing() && !session.dependsOnAny(stalledGroups), isLeaving, clock.nowNs());
     }
 
     private void end(final ClientSession session, final boolean isPlanned) {

@@ -26,6 +26,7 @@ final class SessionConsumer {
     private static final int PAGE_BYTES = 256 * 1024;
 
     final ProxyQueue queue;
+    final String group;
 
     private final Runnable onNews;
     private final ProxyQueue.Consumption consumption;
@@ -41,8 +42,14 @@ final class SessionConsumer {
     private boolean isStopped;
 
     /** {@code onNews} runs on any thread. */
-    SessionConsumer(final ProxyQueue queue, final RetryPolicy policy, final Runnable onNews, final long nowNs) {
+    SessionConsumer(
+            final ProxyQueue queue,
+            final String group,
+            final RetryPolicy policy,
+            final Runnable onNews,
+            final long nowNs) {
         this.queue = queue;
+        this.group = group;
         this.onNews = onNews;
         askedAtNs = nowNs;
         consumption = queue.consume(0, policy, this::onDelivery);

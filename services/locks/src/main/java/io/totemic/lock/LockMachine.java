@@ -13,6 +13,7 @@ import io.totemic.lock.core.Owner;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.GrantingMachine;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
 import java.nio.BufferUnderflowException;
@@ -23,7 +24,7 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /** The replicated state machine of a lock, with its codecs. */
-final class LockMachine implements InspectableMachine<LockState, LockMachine.Change, Boolean> {
+final class LockMachine implements GrantingMachine, InspectableMachine<LockState, LockMachine.Change, Boolean> {
 
     /** An actor on the sending replica acquires or releases the lock. */
     record Change(Request request, long requestNumber) {}

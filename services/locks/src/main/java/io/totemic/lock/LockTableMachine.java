@@ -15,6 +15,7 @@ import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.GrantingMachine;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
 import java.nio.BufferUnderflowException;
@@ -24,7 +25,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /** The replicated state machine of a lock table, with its codecs. */
-final class LockTableMachine implements InspectableMachine<TableState, LockTableMachine.Change, Outcome> {
+final class LockTableMachine
+        implements GrantingMachine, InspectableMachine<TableState, LockTableMachine.Change, Outcome> {
 
     /** What a replica can request. */
     enum Kind {

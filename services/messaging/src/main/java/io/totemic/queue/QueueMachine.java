@@ -16,6 +16,7 @@ import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
 import io.totemic.queue.core.Transition;
+import io.totemic.replicated.GrantingMachine;
 import io.totemic.replicated.InspectableMachine;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.TimedMachine;
@@ -25,7 +26,8 @@ import java.util.SortedSet;
 
 /** {@link QueueState} as a replicated state machine. {@code values} decodes jobs for operators. */
 record QueueMachine(StateLimit limit, PayloadCodec<?> values)
-        implements InspectableMachine<QueueState, QueueCommand, QueueResult>,
+        implements GrantingMachine,
+                InspectableMachine<QueueState, QueueCommand, QueueResult>,
                 TimedMachine<QueueState, QueueCommand, QueueResult> {
 
     @Override

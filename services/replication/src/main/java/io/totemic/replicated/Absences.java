@@ -17,11 +17,22 @@ public final class Absences {
     private final AtomicLong begun = new AtomicLong();
     private final Runnable onBegun;
     private volatile Runnable onOverdue = () -> {};
+    private volatile boolean isAlwaysWatched;
     private long ofOthers;
 
     /** {@code onBegun} runs on the ring loop before any other node hears of an absence, and must only pass that on. */
     public Absences(final Runnable onBegun) {
         this.onBegun = onBegun;
+    }
+
+    /** Called before the replica of this machine starts. */
+    void watchIfGranting(final StateMachine<?, ?, ?> machine) {
+        isAlwaysWatched = machine instanceof GrantingMachine;
+    }
+
+    /** Whether the replica must respond even while no other one waits for it. */
+    boolean isAlwaysWatched() {
+        return isAlwaysWatched;
     }
 
     void whenOverdue(final Runnable action) {

@@ -135,6 +135,7 @@ public final class ReplicaClient<S, C, R> {
         toSelf = signal -> self.tell(wrap.apply(signal));
         later = (task, delay) -> timers.startSingleTimer(task, wrap.apply(new Due<>(task)), delay);
         credit = services.budget().newCredit(() -> soon(Task.SEND));
+        absences.watchIfGranting(type.machine());
         replica = context.spawn(
                 ReplicatedStateMachine.create(
                         node,

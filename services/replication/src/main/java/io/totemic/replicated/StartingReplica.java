@@ -250,7 +250,7 @@ final class StartingReplica<S, C, R> {
                 new Watchdog.Ward(
                         group,
                         events,
-                        () -> self.tell(new Probe<>(watchdog::onProbe)),
+                        answer -> self.tell(new Probe<>(answer)),
                         resources.account().windowBytes(),
                         resources,
                         absences),

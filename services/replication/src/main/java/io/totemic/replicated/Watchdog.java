@@ -18,6 +18,7 @@ import io.totemic.replicated.core.Vigil;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
 import org.slf4j.Logger;
@@ -36,12 +37,12 @@ final class Watchdog implements GapListener {
      * The replica that is watched.
      *
      * @param events receives the events of its group
-     * @param probe makes it call {@link #onProbe}
+     * @param probe makes it run the argument when it has handled all earlier messages
      */
     record Ward(
             String group,
             ActorRef<MemberEvent> events,
-            Runnable probe,
+            Consumer<Runnable> probe,
             int windowBytes,
             StartingReplica.Resources resources,
             Absences absences) {}
@@ -74,11 +75,6 @@ final class Watchdog implements GapListener {
         steps.lazySet(steps.get() + 1);
     }
 
-    /** Called by the replica when it receives the probe. */
-    void onProbe() {
-        isAnswered = true;
-    }
-
     /** Called by the replica when it makes room in its window. */
     void onAcknowledged(final long bytes) {
         acknowledgedBytes.addAndGet(bytes);
@@ -98,6 +94,9 @@ final class Watchdog implements GapListener {
                     && !ownJoin.joined().isEmpty()) {
                 self = ownJoin.joined().firstKey();
                 vigil = new Vigil(self);
+                if (ward.absences.isAlwaysWatched()) {
+                    vigil.beginLooking(effects);
+                }
             }
             final long bytes = ByteGroup.windowBytesOf(event);
             final boolean wasOut = vigil != null && vigil.isOut();
@@ -131,6 +130,13 @@ final class Watchdog implements GapListener {
         }
     }
 
+    private void onLook() {
+        if (!isClosed) {
+            vigil.onLook(steps.get(), effects);
+            effects.drainTo(this::apply);
+        }
+    }
+
     private void onTick() {
         if (!isClosed) {
             vigil.onTick(isAnswered, steps.get(), isWindowFull(), effects);
@@ -144,19 +150,24 @@ final class Watchdog implements GapListener {
         return new SickNode(self.node(), Symptom.REPLICA_DOES_NOT_REPORT);
     }
 
+    /** A fence is the way back to the ring loop. It also stops the count while the ring delivers nothing. */
     @SuppressWarnings("FutureReturnValueIgnored") // the group is never completed with a failure
+    private void after(final int ticks, final Runnable action) {
+        scheduler.scheduleOnce(
+                ward.resources.services().replicaDeadline().multipliedBy(ticks).dividedBy(Deadlines.TICKS_PER_LIMIT),
+                () -> group.thenAccept(joined -> joined.port().fence(fence -> action.run())),
+                ExecutionContext.parasitic$.MODULE$);
+    }
+
     private void apply(final Vigil.Effect effect) {
         switch (effect) {
             case PROBE -> {
                 isAnswered = false;
-                ward.probe.run();
+                ward.probe.accept(() -> isAnswered = true);
             }
-            // A fence is the way back to the ring loop. It also stops the count while the ring delivers nothing.
-            case TICK ->
-                scheduler.scheduleOnce(
-                        ward.resources.services().replicaDeadline().dividedBy(Deadlines.TICKS_PER_LIMIT),
-                        () -> group.thenAccept(joined -> joined.port().fence(fence -> onTick())),
-                        ExecutionContext.parasitic$.MODULE$);
+            case TICK -> after(1, this::onTick);
+            case NUDGE -> ward.probe.accept(() -> {});
+            case LOOK -> after(Vigil.TICKS_PER_LOOK, this::onLook);
             case SAY_STALLED -> {
                 REPLICA.warn(
                         "{}: {}. The other replicas need it, and wait",

@@ -5,14 +5,18 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import java.util.List;
 
 /**
  * Decides for a replica that may be unable to decide anything. It sees the events of the group before the replica does.
  * If other members are waiting, or the replica's window is full, it sends the replica a probe. If that stays unanswered
  * for the time limit, the replica stands aside, and is spared the messages of the others until it is back.
+ *
+ * <p>No round waits for a replica that is given a lock or a job, so such a replica is also nudged twice in each limit.
  *
  * <p>Only the replica's own node judges it, so a slow network or a pause of another node leaves nobody out. Time is
  * counted in ticks, so a pause of this whole node counts as one.
@@ -20,12 +24,19 @@ import io.totemic.protocol.group.MemberEvent;
  * <p>Not thread-safe. Source: {@code docs/decisions/0083-standing-aside.md}.
  */
 public final class Vigil {
+    /** The time between two calls of {@link #onLook}. */
+    public static final int TICKS_PER_LOOK = Deadlines.TICKS_PER_LIMIT / 2;
+
     /** What is to be done, in this order. */
     public enum Effect {
         /** Send the replica a probe. */
         PROBE,
         /** Call {@link #onTick} after one tick. */
         TICK,
+        /** Send the replica a message that needs no answer, so that it makes a step. */
+        NUDGE,
+        /** Call {@link #onLook} after {@link #TICKS_PER_LOOK} ticks. */
+        LOOK,
         /** Multicast {@link ReplicaMessage.Stalled}. */
         SAY_STALLED,
         /** Warn the users of the replica, acknowledge all its events, and multicast {@link ReplicaMessage.Aside}. */
@@ -43,6 +54,12 @@ public final class Vigil {
     private int ticksSinceProbe;
     private int ticksSinceStep;
     private long steps;
+    private long stepsAtLook = -1;
+
+    /** Whether {@link #steps} was read since the probe began. */
+    private boolean isStepKnown;
+
+    private List<GroupMember> members = List.of();
 
     /** For the replica that is this member. */
     public Vigil(final GroupMember self) {
@@ -52,6 +69,7 @@ public final class Vigil {
     /** Returns whether the replica is to receive this event. */
     public boolean onEvent(final MemberEvent event, final Effects<Effect> out) {
         if (event instanceof MemberEvent.ConfigurationChanged changed) {
+            members = changed.members();
             onConfiguration(changed.configuration(), out);
         } else if (event instanceof MemberEvent.Delivered delivered) {
             if (!isNotice(delivered)) {
@@ -110,11 +128,44 @@ public final class Vigil {
         }
     }
 
+    /** The replica must respond from now on, even while no other one waits for it. */
+    public void beginLooking(final Effects<Effect> out) {
+        out.add(Effect.LOOK);
+    }
+
+    /**
+     * It is time to see whether the replica has made a step since it was nudged.
+     *
+     * @param stepsNow how many messages it has handled
+     */
+    public void onLook(final long stepsNow, final Effects<Effect> out) {
+        out.add(Effect.LOOK);
+        if (stepsNow != stepsAtLook) {
+            stepsAtLook = stepsNow;
+            out.add(Effect.NUDGE);
+        } else if (attendance.isSupported() && !isOut() && hasSuccessor()) {
+            RareBranch.REPLICA_BLOCKS_WHILE_NO_ROUND_WAITS.reach();
+            if (!isProbing) {
+                probe(out);
+                steps = stepsNow;
+                ticksSinceStep = TICKS_PER_LOOK;
+                isStepKnown = true;
+            }
+            canBeSpared = true;
+        }
+    }
+
+    /** Without another replica that takes part, standing aside would cost the holders their locks for nothing. */
+    private boolean hasSuccessor() {
+        return attendance.present(members).stream().anyMatch(member -> !member.equals(self));
+    }
+
     private void probe(final Effects<Effect> out) {
         if (!isProbing) {
             isProbing = true;
             ticksSinceProbe = 0;
             ticksSinceStep = 0;
+            isStepKnown = false;
             out.add(Effect.PROBE);
             out.add(Effect.TICK);
         }
@@ -129,8 +180,9 @@ public final class Vigil {
     public void onTick(
             final boolean isAnswered, final long stepsNow, final boolean isWindowFull, final Effects<Effect> out) {
         ticksSinceProbe++;
-        ticksSinceStep = stepsNow == steps || ticksSinceProbe == 1 ? ticksSinceStep + 1 : 0;
+        ticksSinceStep = stepsNow == steps || !isStepKnown ? ticksSinceStep + 1 : 0;
         steps = stepsNow;
+        isStepKnown = true;
         if (isAnswered) {
             isProbing = false;
             isAwaited = false;

@@ -69,7 +69,7 @@ final class VigilTest {
     private List<Effect> verdicts() {
         final List<Effect> effects = new ArrayList<>();
         out.drainTo(effects::add);
-        effects.removeAll(List.of(Effect.PROBE, Effect.TICK));
+        effects.removeAll(List.of(Effect.PROBE, Effect.TICK, Effect.NUDGE, Effect.LOOK));
         return effects;
     }
 
@@ -89,6 +89,36 @@ final class VigilTest {
 
         assertThat(verdicts()).isEmpty();
         assertThat(vigil.isSick()).isFalse();
+    }
+
+    @Test
+    void shouldStandAsideALimitAfterANudgeThatHasCausedNoStep() {
+        vigil.onLook(steps, out);
+        vigil.onLook(steps, out);
+        tick(Deadlines.TICKS_PER_LIMIT - Vigil.TICKS_PER_LOOK - 1, 0, false);
+        assertThat(verdicts()).isEmpty();
+
+        tick(1, 0, false);
+
+        assertThat(verdicts()).containsExactly(Effect.STAND_ASIDE);
+    }
+
+    @Test
+    void shouldOnlyNudgeAReplicaThatMakesSteps() {
+        vigil.onLook(1, out);
+        vigil.onLook(2, out);
+
+        assertThat(out.asList()).containsExactly(Effect.LOOK, Effect.NUDGE, Effect.LOOK, Effect.NUDGE);
+    }
+
+    @Test
+    void shouldNotProbeAReplicaFromWhichNobodyCouldTakeOver() {
+        deliver(OTHER, new ReplicaMessage.Aside(1));
+
+        vigil.onLook(steps, out);
+        vigil.onLook(steps, out);
+
+        assertThat(out.asList()).doesNotContain(Effect.PROBE);
     }
 
     @Test
