@@ -6,23 +6,28 @@ package io.totemic.membership;
 
 import io.totemic.membership.core.MembershipFsm;
 import io.totemic.membership.core.MembershipSettings;
+import io.totemic.membership.core.StateName;
 import io.totemic.membership.health.core.HealthCheck;
 import io.totemic.membership.health.core.HealthEffect;
 import io.totemic.membership.health.core.HealthTimers;
 import io.totemic.membership.health.core.RingOutline;
+import io.totemic.membership.health.core.Survey;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
+import io.totemic.protocol.message.Trial;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs the {@link HealthCheck} of one node, and applies its effects. It is a part of the membership actor, because a
- * verdict holds only for the candidates that the membership protocol has at that moment.
+ * Runs the {@link HealthCheck} and the {@link Survey} of one node, and applies their effects. It is a part of the
+ * membership actor, because a verdict holds only for the candidates that the membership protocol has at that moment.
  */
 final class HealthKeeper {
 
@@ -31,10 +36,13 @@ final class HealthKeeper {
     private final MembershipProbe probe;
     private final Consumer<NodeSet> exclusion;
     private final HealthCheck check;
+    private final Survey survey;
+    private final Effects<Trial> trials = new Effects<>();
     private final Effects<HealthEffect> effects = new Effects<>();
     private final SicknessLog log = new SicknessLog();
     private MembershipSettings settings;
     private MembershipActor.LeaseNews lease = MembershipActor.LeaseNews.NONE;
+    private long stalledSinceNs = Deadlines.NONE;
 
     /** {@code exclusion} makes the membership protocol form a ring without some nodes. */
     HealthKeeper(
@@ -42,18 +50,29 @@ final class HealthKeeper {
             final MembershipFsm fsm,
             final MembershipFrames frames,
             final MembershipProbe probe,
-            final Consumer<NodeSet> exclusion) {
+            final Consumer<NodeSet> exclusion,
+            final int longFrameBytes) {
         this.settings = settings;
         this.fsm = fsm;
         this.frames = frames;
         this.probe = probe;
         this.exclusion = exclusion;
         check = new HealthCheck(settings.self(), timers(), outline());
+        survey = new Survey(settings.self(), longFrameBytes);
     }
 
     /** The core, for inputs that need no translation. */
     HealthCheck check() {
         return check;
+    }
+
+    void onTrial(final Trial trial, final long nowNs) {
+        survey.onTrial(trial, nowNs);
+    }
+
+    /** The ring has last made progress at this time; {@code Deadlines.NONE} if it makes progress now. */
+    void onLastProgress(final long sinceNs) {
+        stalledSinceNs = sinceNs;
     }
 
     void onSettings(final MembershipSettings changed) {
@@ -75,8 +94,29 @@ final class HealthKeeper {
         check.onRing(outline(), nowNs);
         final long nextNs = check.onTime(nowNs, effects);
         effects.drainTo(this::apply);
-        log.sick(check.sickNodes());
+        final long surveyNs = advanceSurvey(nowNs);
+        log.sick(found());
+        return Math.min(nextNs, surveyNs);
+    }
+
+    private long advanceSurvey(final long nowNs) {
+        final boolean isUnderstood = fsm.sharedCapabilities().ofRing().has(Capability.JOINT_GUARANTEES);
+        final NodeSet peers = isUnderstood ? fsm.installedMembers().minus(settings.self()) : NodeSet.EMPTY;
+        survey.onPeers(peers, nowNs);
+        if (fsm.stateName() != StateName.OPERATIONAL) {
+            return Deadlines.NONE;
+        }
+        final long nextNs = survey.onTime(nowNs, stalledSinceNs, timers(), trials);
+        trials.drainTo(trial -> frames.sendTrial(peers, trial));
         return nextNs;
+    }
+
+    /** An examination knows more about a node than the survey, so its finding has precedence. */
+    private List<SickNode> found() {
+        final TreeMap<NodeId, SickNode> byNode = new TreeMap<>();
+        survey.sickNodes().forEach(sick -> byNode.put(sick.node(), sick));
+        check.sickNodes().forEach(sick -> byNode.put(sick.node(), sick));
+        return List.copyOf(byNode.values());
     }
 
     private void apply(final HealthEffect effect) {
@@ -96,10 +136,10 @@ final class HealthKeeper {
         }
     }
 
-    /** The nodes that the health check or the failure detector finds sick. */
+    /** The nodes that the health check, the survey or the failure detector finds sick. */
     List<SickNode> sickNodes() {
         return Stream.concat(
-                        check.sickNodes().stream(),
+                        found().stream(),
                         lease.stalling().asList().stream().map(node -> new SickNode(node, Symptom.STALLS)))
                 .toList();
     }

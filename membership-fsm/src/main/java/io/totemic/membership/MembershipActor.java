@@ -29,6 +29,7 @@ import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
+import io.totemic.protocol.message.Trial;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
@@ -68,6 +69,9 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     /** A beacon was received. */
     public record BeaconReceived(Beacon beacon) implements Command {}
+
+    /** A trial was received. */
+    public record TrialReceived(Trial trial) implements Command {}
 
     /**
      * From the token holder: the ring has made no progress since {@code sinceNs}, and this node has been missing the
@@ -193,6 +197,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      * Creates the behaviour of the membership protocol of one node. Must run on the ring loop of the node.
      *
      * @param random returns a random number from 0 (inclusive) to its argument (exclusive)
+     * @param longFrameBytes length of the longest data frame that this node sends, without its envelope
      */
     public static Behavior<Command> create(
             final MembershipSettings settings,
@@ -200,9 +205,10 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
             final MembershipFrames frames,
             final RingIdStore store,
             final LongUnaryOperator random,
-            final MembershipProbe probe) {
+            final MembershipProbe probe,
+            final int longFrameBytes) {
         return Behaviors.setup(context -> new MembershipActor(
-                context, settings, time, frames, store, new MembershipFsm(settings, random), probe));
+                context, settings, time, frames, store, new MembershipFsm(settings, random), probe, longFrameBytes));
     }
 
     private MembershipActor(
@@ -212,7 +218,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
             final MembershipFrames frames,
             final RingIdStore store,
             final MembershipFsm fsm,
-            final MembershipProbe probe) {
+            final MembershipProbe probe,
+            final int longFrameBytes) {
         super(context);
         this.settings = settings;
         this.time = time;
@@ -224,7 +231,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
         final ActorRef<Command> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new DeadlinesDue(time.nowNs())));
         storeAgain = time.alarm(() -> self.tell(new StoreAgain()));
-        health = new HealthKeeper(settings, fsm, frames, probe, this::exclude);
+        health = new HealthKeeper(settings, fsm, frames, probe, this::exclude, longFrameBytes);
     }
 
     @Override
@@ -254,6 +261,10 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                 .onMessage(BeaconReceived.class, m -> {
                     health.check().onBeacon(m.beacon(), time.nowNs());
                     return checkHealth(time.nowNs());
+                })
+                .onMessage(TrialReceived.class, m -> {
+                    health.onTrial(m.trial(), time.nowNs());
+                    return this;
                 })
                 .onMessage(RingStalled.class, this::onRingStalled)
                 .onMessage(LeaseNews.class, m -> {
@@ -378,6 +389,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     }
 
     private Behavior<Command> onRingStalled(final RingStalled stalled) {
+        health.onLastProgress(stalled.sinceNs());
         if (stalled.sinceNs() != Deadlines.NONE) {
             health.check().onStalled(stalled.sinceNs());
             health.check().onMissingData(stalled.missingSinceNs(), stalled.aru());

@@ -11,6 +11,7 @@ import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
+import io.totemic.protocol.message.Trial;
 
 /**
  * Sends the frames of the membership protocol. Called only on the ring loop. Never throws because of network errors.
@@ -36,4 +37,7 @@ public interface MembershipFrames {
 
     /** Sends on the stream that the beacon names: on the data stream to all nodes, otherwise to {@code peers}. */
     void sendBeacon(NodeSet peers, Beacon beacon);
+
+    /** Sends on the stream that the trial names, as {@link #sendBeacon} does. */
+    void sendTrial(NodeSet peers, Trial trial);
 }

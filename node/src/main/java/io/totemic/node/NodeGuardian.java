@@ -23,6 +23,7 @@ import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.quorum.VoteQuorum;
@@ -241,7 +242,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                         publisher,
                         runtime.store(),
                         runtime.random(),
-                        runtime.probe()),
+                        runtime.probe(),
+                        settings.totem().flow().maxPayloadBytes() + 2 * FrameLayout.MCAST_HEADER_LENGTH),
                 "membership");
         tracker = spawn(
                 RetransmitTrackerActor.create(settings.totem(), runtime.time(), publisher, runtime.probe()), "tracker");

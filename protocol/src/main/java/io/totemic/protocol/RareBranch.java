@@ -18,6 +18,9 @@ import java.util.Optional;
 @SuppressWarnings("ImmutableEnumChecker") // the mark is the purpose of this type
 public enum RareBranch {
     // Membership
+    LONG_TRIAL_IS_REPEATED,
+    SURVEY_NAMES_END_OF_ONE_PATH,
+    SURVEY_NAMES_DISTANT_NODE,
 
     /** A member accuses nodes that a majority knows to be sound, and is excluded itself. */
     FALSE_ACCUSER_EXCLUDED,

@@ -49,7 +49,9 @@ public enum Symptom {
 
     /** A replica on the node does not take part in the agreement on the most recent state. */
     REPLICA_DOES_NOT_REPORT(
-            "has a replica that does not report its state", "look for a state machine or callback that blocks there");
+            "has a replica that does not report its state", "look for a state machine or callback that blocks there"),
+    /** The node is near enough to stay a member, but much farther away than the others, and slows each new ring. */
+    DISTANT("answers far more slowly than the other nodes", "check the delay and load of its links and of its host");
 
     private final String description;
     private final String remedy;

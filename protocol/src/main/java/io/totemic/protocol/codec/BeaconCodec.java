@@ -35,7 +35,7 @@ final class BeaconCodec {
     private static final int FINDING_BYTES = 5;
 
     /** The index in these lists is the number on the wire, so they may grow only at the end. */
-    private static final List<Beacon.Channel> CHANNELS =
+    static final List<Beacon.Channel> CHANNELS =
             List.of(Beacon.Channel.DATA, Beacon.Channel.TOKEN, Beacon.Channel.CONTROL);
 
     private static final List<Beacon.Request> REQUESTS =

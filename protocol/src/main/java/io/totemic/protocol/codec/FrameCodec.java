@@ -17,6 +17,7 @@ import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.Trial;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -60,6 +61,9 @@ public final class FrameCodec {
         if (message instanceof Beacon beacon) {
             return BeaconCodec.encode(beacon, buffer, offset);
         }
+        if (message instanceof Trial trial) {
+            return TrialCodec.encode(trial, buffer, offset);
+        }
         if (message instanceof Pulse pulse) {
             return PulseCodec.encode(pulse, buffer, offset);
         }
@@ -87,6 +91,7 @@ public final class FrameCodec {
             case FrameLayout.TYPE_BEACON -> BeaconCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_FORWARD -> ForwardCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.decode(buffer, offset, order, known);
+            case FrameLayout.TYPE_TRIAL -> TrialCodec.decode(buffer, offset, order);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

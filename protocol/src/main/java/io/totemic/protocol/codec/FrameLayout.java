@@ -30,6 +30,10 @@ public final class FrameLayout {
     public static final int TYPE_BEACON = 8;
     public static final int TYPE_FORWARD = 9;
     public static final int TYPE_RECEIPT = 10;
+    public static final int TYPE_TRIAL = 11;
+
+    /** Length of a trial without notes and padding. */
+    public static final int TRIAL_HEADER_LENGTH = 32;
 
     /** Maximum number of nodes of a ring. */
     public static final int PROCESSOR_COUNT_MAX = 384;

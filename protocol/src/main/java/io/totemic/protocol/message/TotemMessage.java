@@ -16,4 +16,5 @@ public sealed interface TotemMessage
                 Pulse,
                 Beacon,
                 Forward,
-                Receipt {}
+                Receipt,
+                Trial {}

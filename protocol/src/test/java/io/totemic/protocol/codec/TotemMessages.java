@@ -23,6 +23,7 @@ import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.Trial;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -44,6 +45,7 @@ final class TotemMessages {
                 nodelists(),
                 pulses(),
                 beacons(),
+                trials(),
                 receipts());
     }
 
@@ -158,6 +160,27 @@ final class TotemMessages {
                         numbers.get(2),
                         receipts,
                         findings));
+    }
+
+    static Arbitrary<Trial> trials() {
+        final Arbitrary<Integer> any = Arbitraries.integers();
+        final Arbitrary<Trial.Note> notes = Combinators.combine(
+                        nodes(),
+                        any,
+                        any,
+                        Arbitraries.of(false, true),
+                        Arbitraries.of(BeaconCodec.SYMPTOMS).optional())
+                .as(Trial.Note::new);
+        return Combinators.combine(
+                        nodes(),
+                        Arbitraries.of(Beacon.Channel.class),
+                        any,
+                        any,
+                        any,
+                        Arbitraries.integers().between(0, 65_535),
+                        notes.list().ofMaxSize(8),
+                        Arbitraries.integers().between(0, 300))
+                .as(Trial::new);
     }
 
     static Arbitrary<Pulse> pulses() {

@@ -27,8 +27,10 @@ import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.Reservation;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.ExpandableArrayBuffer;
 
 /** One or two frames of each kind. */
@@ -89,6 +91,15 @@ final class ExampleFrames {
                         12,
                         List.of(new Beacon.Receipt(THREE, 5, 1, 0)),
                         List.of(new SickNode(THREE, Symptom.LATE))),
+                new Trial(
+                        ONE,
+                        Beacon.Channel.DATA,
+                        4,
+                        7,
+                        1,
+                        2,
+                        List.of(new Trial.Note(THREE, 5, 1, true, Optional.of(Symptom.DATA_LOST))),
+                        8),
                 new Nodelist(
                         ONE,
                         3,

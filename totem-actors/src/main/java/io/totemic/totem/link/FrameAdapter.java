@@ -21,6 +21,7 @@ import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.Trial;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.SequencerCommand;
 import io.totemic.totem.TrackerCommand;
@@ -229,6 +230,8 @@ public final class FrameAdapter implements LoopDuty {
             lease.tell(new PeerSignal.PulseReceived(pulse));
         } else if (message instanceof Beacon beacon) {
             membership.tell(new MembershipActor.BeaconReceived(beacon));
+        } else if (message instanceof Trial trial) {
+            membership.tell(new MembershipActor.TrialReceived(trial));
         } else if (message instanceof Nodelist nodelist) {
             membership.tell(new MembershipActor.NodelistReceived(nodelist));
         } else if (message instanceof TokenHoldCancel cancel) {

@@ -29,6 +29,7 @@ import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.Trial;
 import io.totemic.totem.TotemFrames;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -155,12 +156,21 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
 
     @Override
     public void sendBeacon(final NodeSet peers, final Beacon beacon) {
-        switch (beacon.channel()) {
-            case DATA -> links.multicastData(buffer, 0, sealed(FrameStreams.DATA, beacon, EnvelopeCodec.EVERYBODY));
+        sendOn(beacon.channel(), peers, beacon);
+    }
+
+    @Override
+    public void sendTrial(final NodeSet peers, final Trial trial) {
+        sendOn(trial.channel(), peers, trial);
+    }
+
+    private void sendOn(final Beacon.Channel channel, final NodeSet peers, final TotemMessage message) {
+        switch (channel) {
+            case DATA -> links.multicastData(buffer, 0, sealed(FrameStreams.DATA, message, EnvelopeCodec.EVERYBODY));
             case TOKEN ->
                 peers.forEach(
-                        peer -> links.sendToken(peer, buffer, 0, sealed(FrameStreams.TOKEN, beacon, peer.value())));
-            case CONTROL -> peers.forEach(peer -> sendControl(peer, beacon));
+                        peer -> links.sendToken(peer, buffer, 0, sealed(FrameStreams.TOKEN, message, peer.value())));
+            case CONTROL -> peers.forEach(peer -> sendControl(peer, message));
         }
     }
 

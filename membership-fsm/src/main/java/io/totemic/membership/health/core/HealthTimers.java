@@ -14,6 +14,7 @@ package io.totemic.membership.health.core;
 public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs, boolean hasSilence) {
 
     private static final long INTERVAL_MAX_NS = 200_000_000L;
+    private static final long DISTANT_MIN_NS = 100_000_000L;
 
     /**
      * The deadlines of a ring with these timeouts. {@code silenceNs} is 0 if {@code totemic.silence} is not in force.
@@ -37,6 +38,11 @@ public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs, 
     /** For how long a lost beacon is remembered. */
     long lossWindowNs() {
         return 18 * intervalNs();
+    }
+
+    /** A shorter round trip never makes a node count as distant. */
+    long distantNs() {
+        return Math.max(DISTANT_MIN_NS, deadlineNs / 40);
     }
 
     /** For how long an answer or a report counts as recent. */

@@ -147,7 +147,7 @@ final class PeerHealth {
         return Optional.empty();
     }
 
-    private static Symptom lossOn(final Beacon.Channel channel) {
+    static Symptom lossOn(final Beacon.Channel channel) {
         return switch (channel) {
             case DATA -> Symptom.DATA_LOST;
             case TOKEN -> Symptom.TOKENS_LOST;

@@ -145,9 +145,17 @@ class SickNodeTest {
     void shouldBlameTheSenderWhoseDataIsLostAlsoWithoutSilence(final SimulatedCluster given) {
         start(given, 1, 3);
         cluster.act(new Action.Degrade(nodes(2), nodes(1, 3), List.of(FrameStream.DATA), LOST));
-        // Its replica only forwards to the sequencer, and needs no data stream for that.
-        cluster.act(new Action.Send(NodeId.of(2), 1, 100));
 
+        service.runFor(Duration.ofSeconds(12));
+
+        for (final NodeId node : cluster.all()) {
+            assertThat(sickNodesOf(node.value()))
+                    .as("on node %s", node)
+                    .containsExactly(new SickNode(NodeId.of(2), Symptom.DATA_LOST));
+        }
+        // The node stays while it only forwards to the sequencer. A new ring needs its data frames.
+        cluster.expectMembers(cluster.all(), 1, 2, 3);
+        cluster.totemic(1).services().renewRing(cluster.view(1).ringId());
         expectKeptOut(2, Symptom.DATA_LOST, Duration.ofSeconds(12));
     }
 
