@@ -90,9 +90,9 @@ public enum Sickness {
         return new Course("node " + node + " has " + this + " (" + how.description + ")", how.delay);
     }
 
-    /** Whether the ring cannot go on with the node, whatever the seed has drawn. */
-    public boolean stopsTheRing() {
-        return this == LOST_DATA || this == LOST_TOKENS;
+    /** Whether one stream carries nothing, whatever the seed has drawn, while the others work. */
+    public boolean breaksAStream() {
+        return this == LOST_DATA || this == LOST_TOKENS || this == LOST_CONTROL;
     }
 
     private static Course delay(final SimulatedCluster cluster, final NodeId node, final List<FrameStream> streams) {

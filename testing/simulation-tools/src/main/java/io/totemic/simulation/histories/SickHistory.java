@@ -15,13 +15,13 @@ import io.totemic.simulation.NodeView;
 import io.totemic.simulation.faults.Sickness;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -45,6 +45,7 @@ final class SickHistory implements History {
 
     private static final Duration START = Duration.ofMinutes(1);
     private static final Duration RETURN = Duration.ofMinutes(3);
+    private static final Duration LONG_FRAMES_NAMED = Duration.ofMinutes(1);
 
     /** What else happens while the minority is sick. Each forces a new ring. */
     private enum Event {
@@ -115,6 +116,9 @@ final class SickHistory implements History {
         final NodeSet healthy = chooseSickNodes();
         // Long enough for the promises that the nodes assume after their start to end.
         cluster.runFor(Duration.ofMillis(config.totem().consensusMs()));
+        final Optional<AbandonedLock> abandoned = sick.size() == 1 && sick.containsValue(Sickness.BLOCKED_REPLICAS)
+                ? Optional.of(new AbandonedLock(cluster, sick.firstKey(), healthy.get(0), START))
+                : Optional.empty();
         final Duration healthyFor = Duration.ofMillis(1 + random.nextInt(1000));
         if (!sick.isEmpty() && cluster.seed() % 2 == 0) {
             makeSequencer(maps.on(sick.firstKey().value()), healthyFor);
@@ -130,17 +134,13 @@ final class SickHistory implements History {
             }
             count("faults: " + sickness);
         });
-        service.runFor(allowedGap().plusSeconds(1));
-        // A node that only forwards to a sequencer sends no data, so its loss has done no harm so far.
-        sick.forEach((node, sickness) -> {
-            if (sickness == Sickness.LOST_DATA) {
-                cluster.act(new Action.Send(node, 1, Sickness.SHORT_FRAME_BYTES));
-            }
-        });
-        service.runFor(allowedGap().plusSeconds(1));
+        abandoned.ifPresent(AbandonedLock::passOn);
+        service.runFor(phase);
+        abandoned.flatMap(AbandonedLock::mistake).ifPresent(mistakes::add);
         disturb(healthy, service, phase);
         service.runFor(phase);
         checkNames(healthy);
+        checkLongFrames(healthy, service);
         story.add("healed at " + cluster.now());
         cluster.heal().start();
         if (!service.runUntil(this::isWhole, hang.plus(RETURN))) {
@@ -231,10 +231,19 @@ final class SickHistory implements History {
             sick.forEach((node, sickness) -> {
                 // The fault of a second node may replace that of the path between the two, which then carries the
                 // frames.
-                if (sick.size() == 1 && sickness.stopsTheRing() && !named.contains(node)) {
+                if (sick.size() == 1 && sickness.breaksAStream() && !named.contains(node)) {
                     mistakes.add("Names: node " + witness + " does not call node " + node + " sick");
                 }
             });
+        }
+    }
+
+    /** A node that sends no long frames of its own is found only by the next long trial. */
+    private void checkLongFrames(final NodeSet healthy, final ServiceWatch service) {
+        if (sick.size() == 1
+                && sick.containsValue(Sickness.LOST_LONG_DATA)
+                && !service.runUntil(() -> sickNodesOf(healthy.get(0)).contains(sick.firstKey()), LONG_FRAMES_NAMED)) {
+            mistakes.add("Names: node " + sick.firstKey() + " loses long frames, and is not called sick");
         }
     }
 
