@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,6 +65,7 @@ public final class QuorumTrace {
     private boolean hasProvider = true;
     private boolean isOpenToUsers;
     private boolean hasChangingRosters;
+    private Optional<Set<RingId>> continuousMajorities = Optional.empty();
     private long made;
     private long refused;
 
@@ -86,6 +88,14 @@ public final class QuorumTrace {
 
     boolean hasChangingRosters() {
         return hasChangingRosters;
+    }
+
+    /**
+     * Notes that an operator gives up most nodes, or begins a new cluster on their hosts. Later rings need not share a
+     * node with the earlier ones, so only the earlier ones are held against each other.
+     */
+    public void endContinuity() {
+        continuousMajorities = Optional.of(majorities());
     }
 
     /** Notes that no votes are counted, so that every ring is quorate. */
@@ -205,6 +215,10 @@ public final class QuorumTrace {
 
     /** Rings that were quorate by a majority of the configured votes, whatever else changed. */
     Set<RingId> majorities() {
+        return continuousMajorities.orElseGet(this::allMajorities);
+    }
+
+    private Set<RingId> allMajorities() {
         final Set<ClusterId> settled = received.values().stream()
                 .flatMap(List::stream)
                 .filter(each -> each.isQuorate() && each.status().roster().isSettled())

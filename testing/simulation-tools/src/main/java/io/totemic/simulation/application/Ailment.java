@@ -11,23 +11,16 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * A lasting fault that has been given to one node.
  *
  * @param exclusions how many deadlines for sick nodes may pass until the others go on without the node
  * @param distance what the node adds to each rotation, if it is near enough to stay a member
- * @param mustBeNamed whether the manual promises that the others call the node sick
+ * @param naming the time within which the others must call the node sick; empty if the manual promises none
  */
-record Ailment(int exclusions, Duration distance, boolean mustBeNamed) {
-    private static final Set<Sickness> NAMED = Set.of(
-            Sickness.LOST_DATA,
-            Sickness.LOST_TOKENS,
-            Sickness.HUNG_DISK,
-            Sickness.FULL_DISK,
-            Sickness.BLOCKED_REPLICAS);
-
+record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
     /** The faults besides those of {@link Sickness}. */
     private enum Outage {
         FAILED_HOST,
@@ -46,8 +39,8 @@ record Ailment(int exclusions, Duration distance, boolean mustBeNamed) {
     }
 
     private static Ailment inflict(final Stage stage, final NodeId node, final Sickness sickness) {
-        // A write that hangs does so even after the repair.
-        final Duration hang = stage.limits().naming().multipliedBy(2);
+        // A write that hangs does so even after the repair, so it takes no longer than it must.
+        final Duration hang = stage.limits().namingOfDisks();
         final Sickness.Course course = sickness.inflict(stage.cluster(), node, hang);
         stage.findings().tell(course.description());
         stage.findings().count("faults: " + sickness);
@@ -56,7 +49,23 @@ record Ailment(int exclusions, Duration distance, boolean mustBeNamed) {
                 // It is a matter of chance when a lossy node has lost enough tests.
                 sickness == Sickness.LOSSY_LINK ? 2 : 1,
                 isTolerated ? course.delay() : Duration.ZERO,
-                NAMED.contains(sickness));
+                namingOf(sickness, course, stage.limits()));
+    }
+
+    private static Optional<Duration> namingOf(
+            final Sickness sickness, final Sickness.Course course, final TimeLimits limits) {
+        return switch (sickness) {
+            case LOST_DATA, LOST_TOKENS, LOST_CONTROL -> Optional.of(TimeLimits.NAMING_OF_STREAMS);
+            case LOST_LONG_DATA -> Optional.of(TimeLimits.NAMING_OF_LONG_FRAMES);
+            case HUNG_DISK, FULL_DISK -> Optional.of(limits.namingOfDisks());
+            case BLOCKED_REPLICAS -> Optional.of(limits.namingOfReplicas());
+            // A node whose answers take much longer counts as silent, and such a node has no symptom.
+            case LATE_LINK ->
+                Optional.of(TimeLimits.NAMING_OF_DISTANCE)
+                        .filter(any -> course.delay().compareTo(TimeLimits.DISTANT) > 0
+                                && course.delay().compareTo(limits.longestRoundTrip()) <= 0);
+            case LATE_STREAM, LOSSY_LINK, SLOW_DISK, CUT_OFF -> Optional.empty();
+        };
     }
 
     private static Ailment inflict(final Stage stage, final NodeId node, final Outage outage) {
@@ -80,6 +89,11 @@ record Ailment(int exclusions, Duration distance, boolean mustBeNamed) {
                                         .multipliedBy(2)));
             case BLOCKED_DISPATCHER -> cluster.blockReplicaDispatcher(node.value());
         }
-        return new Ailment(1, Duration.ZERO, outage == Outage.BLOCKED_DISPATCHER);
+        return new Ailment(
+                1,
+                Duration.ZERO,
+                outage == Outage.BLOCKED_DISPATCHER
+                        ? Optional.of(stage.limits().namingOfReplicas())
+                        : Optional.empty());
     }
 }

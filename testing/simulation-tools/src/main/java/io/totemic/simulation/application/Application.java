@@ -127,5 +127,6 @@ final class Application {
     /** What was confirmed since this moment need not survive the procedure that is under way. */
     void mayHaveLost(final Duration since) {
         workloads.forEach(workload -> workload.mayHaveLost(since));
+        stage.cluster().trace().quorum().endContinuity();
     }
 }

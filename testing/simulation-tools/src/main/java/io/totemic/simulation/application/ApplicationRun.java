@@ -94,7 +94,8 @@ public final class ApplicationRun {
         final Setup setup = stage.setup();
         final SimulatedCluster cluster = stage.cluster();
         setup.traits().forEach(trait -> findings.count("runs with " + trait));
-        findings.tell("nodes " + setup.nodes() + ", keepers " + setup.keepers() + ", " + setup.traits());
+        findings.tell("nodes " + setup.nodes() + ", keepers {" + setup.keepers() + "}, busy {" + setup.busy() + "}, "
+                + setup.traits());
         cluster.beginRingsBehind(setup.initialSeq());
         if (setup.isEncrypted()) {
             cluster.encrypt();

@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation.application;
 
-import io.totemic.protocol.NodeSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +42,7 @@ final class ClientFault implements Episode {
                         .toList()
                 : application.workloadsOf(application.instances());
         final Diagnoses diagnoses =
-                new Diagnoses(stage, cast.operator(), stage.hosts().nodes(), NodeSet.EMPTY);
+                new Diagnoses(stage, cast.operator(), stage.hosts().nodes());
         new Progress(stage, workloads)
                 .watch(
                         stage.upTo(TimeLimits.CLIENT),

@@ -8,6 +8,8 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Demands that the healthy nodes name a sick node in time, and never name a healthy one. */
 final class Diagnoses {
@@ -15,15 +17,18 @@ final class Diagnoses {
     private final Operator operator;
     private final NodeSet healthy;
     private final Duration began;
-    private NodeSet unnamed;
+    private final Map<NodeId, Duration> unnamed = new TreeMap<>();
 
-    /** For a fault that begins now, and for which the manual promises that these nodes are named. */
-    Diagnoses(final Stage stage, final Operator operator, final NodeSet healthy, final NodeSet toBeNamed) {
+    /** For a fault that begins now. */
+    Diagnoses(final Stage stage, final Operator operator, final NodeSet healthy) {
         this.stage = stage;
         this.operator = operator;
         this.healthy = healthy;
-        unnamed = toBeNamed;
         began = stage.now();
+    }
+
+    void expect(final NodeId sick, final Duration within) {
+        unnamed.put(sick, within);
     }
 
     void look() {
@@ -33,17 +38,15 @@ final class Diagnoses {
                         .check(
                                 !healthy.contains(sick.node()),
                                 () -> "Names: node " + witness + " says of a healthy node that " + sick.sentence());
-                if (unnamed.contains(sick.node())) {
+                if (unnamed.remove(sick.node()) != null) {
                     stage.findings().count("sick nodes named");
-                    unnamed = unnamed.minus(sick.node());
                 }
             }
         }
-        final Duration limit = stage.limits().naming();
-        stage.findings()
+        unnamed.forEach((node, limit) -> stage.findings()
                 .check(
-                        isComplete() || stage.now().minus(began).compareTo(limit) <= 0,
-                        () -> "Names: nobody has called node " + unnamed + " sick within " + Findings.seconds(limit));
+                        stage.now().minus(began).compareTo(limit) <= 0,
+                        () -> "Names: nobody has called node " + node + " sick within " + Findings.seconds(limit)));
     }
 
     boolean isComplete() {

@@ -67,9 +67,9 @@ final class Disaster implements Episode {
         stage.cluster().partition(survivors, lost);
         stage.runFor(stage.limits().exclusion().plus(stage.upTo(APART_MAX)));
         if (stage.isDrawn(2)) {
-            final NodeId node = stage.anyOf(lost);
-            stage.findings().tell("node " + node + " restarts");
-            stage.cluster().kill(node.value()).start(node.value());
+            final NodeSet restarted = stage.someOf(lost, 1 + stage.random().nextInt(lost.size()));
+            stage.findings().tell("nodes " + restarted + " restart");
+            restarted.forEach(node -> stage.cluster().kill(node.value()).start(node.value()));
             stage.runFor(stage.limits().takeover().plus(stage.upTo(APART_MAX)));
         }
     }

@@ -28,10 +28,11 @@ final class MinorityFault implements Episode {
         final List<Ailment> ailments = victims.asList().stream()
                 .map(node -> Ailment.inflict(stage, node))
                 .toList();
+        final Diagnoses diagnoses = new Diagnoses(stage, cast.operator(), nodes.minus(victims));
         // The fault of a second node may hide that of the first.
-        final boolean mustBeNamed = ailments.size() == 1 && ailments.get(0).mustBeNamed();
-        final Diagnoses diagnoses =
-                new Diagnoses(stage, cast.operator(), nodes.minus(victims), mustBeNamed ? victims : NodeSet.EMPTY);
+        if (victims.size() == 1) {
+            ailments.get(0).naming().ifPresent(within -> diagnoses.expect(victims.lowest(), within));
+        }
         final int exclusions = ailments.stream().mapToInt(Ailment::exclusions).sum();
         final Duration distance = ailments.stream().map(Ailment::distance).reduce(Duration.ZERO, Duration::plus);
         final Duration standstill = stage.limits()

@@ -22,6 +22,9 @@ final class Records implements Workload {
     /** Too long for a link that carries only short frames. */
     private static final String LONG_VALUE = "x".repeat(Sickness.SHORT_FRAME_BYTES);
 
+    /** A node stays the sequencer as long as its calls are less than 250 ms apart. */
+    private static final Duration BUSY_PAUSE = Duration.ofMillis(70);
+
     private final Stage stage;
     private final Places revisions;
     private final Outcomes writes;
@@ -40,7 +43,11 @@ final class Records implements Workload {
     @Override
     public Worker open(final Instance instance) {
         final SharedMap<String, String> map = instance.map(MAP);
-        final Pace pace = new Pace(stage);
+        final Pace pace = new Pace(
+                stage,
+                () -> instance.node().filter(stage.setup().busy()::contains).isPresent()
+                        ? BUSY_PAUSE
+                        : stage.setup().pause());
         return () -> {
             if (pace.isDue()) {
                 final String key = writes.nextName();

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param nodes the first nodelist; the other hosts are spares
  * @param keepers the hosts that run a keeper in place of the application
+ * @param busy the host, if any, that writes so often that it becomes the sequencer
  * @param initialSeq the seq behind which each ring begins; 0 for young rings
  * @param isOlderBuild whether the nodes begin with the previous build, and are upgraded first
  * @param pause the mean time between two calls of one instance to one service
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 record Setup(
         NodeSet nodes,
         NodeSet keepers,
+        NodeSet busy,
         int initialSeq,
         boolean hasSmallBudget,
         boolean isEncrypted,
@@ -56,6 +58,7 @@ record Setup(
         return new Setup(
                 nodes,
                 keepers,
+                random.nextBoolean() ? NodeSet.of(anyOf(nodes, random)) : NodeSet.EMPTY,
                 initialSeq,
                 random.nextInt(4) == 0,
                 random.nextInt(6) == 0,
@@ -79,6 +82,7 @@ record Setup(
     List<String> traits() {
         return Stream.of(
                         keepers.isEmpty() ? "" : hasOnlyKeepers() ? "only keepers" : "one keeper",
+                        busy.isEmpty() ? "" : "a busy node",
                         initialSeq == 0 ? "" : "rings near " + (initialSeq > 0 ? "2^31" : "2^32"),
                         hasSmallBudget ? "a small budget" : "",
                         isEncrypted ? "encryption" : "",

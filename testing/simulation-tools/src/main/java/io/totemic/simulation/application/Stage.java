@@ -46,7 +46,7 @@ record Stage(
 
     /** Runs the cluster until a call is answered that no fault should hinder. */
     <T> T resultOf(final CompletionStage<T> call) {
-        return cluster.await(call, TimeLimits.RETURN);
+        return cluster.await(call, TimeLimits.CALLS);
     }
 
     TotemicNode totemic(final NodeId node) {

@@ -24,6 +24,15 @@ final class TimeLimits {
     /** A node waits up to 20 s for its holders, and as long again for the others to have its state. */
     static final Duration STOP = Duration.ofSeconds(2 * 20 + 1);
 
+    /** When a member is named of which one kind of traffic does not get through, even if that does no harm. */
+    static final Duration NAMING_OF_STREAMS = Duration.ofSeconds(11);
+
+    static final Duration NAMING_OF_LONG_FRAMES = Duration.ofSeconds(55);
+    static final Duration NAMING_OF_DISTANCE = Duration.ofSeconds(14);
+
+    /** A member with a longer round trip is distant, because the others are more than four times as near. */
+    static final Duration DISTANT = Duration.ofMillis(100);
+
     /** An application's own turn: a request for a lock, a read, some work and a write. */
     private static final Duration TURN = Duration.ofMillis(1_500);
 
@@ -57,9 +66,18 @@ final class TimeLimits {
         return silence.isZero() ? token.multipliedBy(4).dividedBy(3).plus(consensus) : silence.multipliedBy(2);
     }
 
-    /** The longest of the deadlines after which a sick node is named: that of a replica that stores nothing. */
-    Duration naming() {
-        return (silence.isZero() ? consensus : silence).multipliedBy(5).plus(TURN);
+    /** When a node is named whose replica stores nothing. */
+    Duration namingOfDisks() {
+        return lease().multipliedBy(5).plus(TURN);
+    }
+
+    /** When a node is named whose replica of a lock or a queue does not respond. */
+    Duration namingOfReplicas() {
+        return lease().multipliedBy(3).dividedBy(2).plus(TURN);
+    }
+
+    private Duration lease() {
+        return silence.isZero() ? consensus : silence;
     }
 
     /**
@@ -69,9 +87,8 @@ final class TimeLimits {
      * @param distance what members that are far away, but near enough to stay, add to a rotation
      */
     Duration standstill(final int exclusions, final Duration distance) {
-        final Duration lease = silence.isZero() ? consensus : silence;
         return exclusion()
-                .plus(lease)
+                .plus(lease())
                 .multipliedBy(exclusions)
                 .plus(takeover())
                 .plus(TURN)
