@@ -54,6 +54,8 @@ public final class ApplicationRun {
             return Optional.of(violation.getMessage() + "; " + findings.story());
         } catch (final SimulationFailure failure) {
             return Optional.of("Failure: " + failure.getMessage() + "\n  " + findings.story());
+        } finally {
+            findings.counts().put("seconds of virtual time", stage.now().toSeconds());
         }
     }
 
@@ -87,7 +89,6 @@ public final class ApplicationRun {
             findings.tell("repair");
             checkpoint.pass();
         }
-        findings.counts().put("seconds of virtual time", stage.now().toSeconds());
     }
 
     private void prepareHosts() {

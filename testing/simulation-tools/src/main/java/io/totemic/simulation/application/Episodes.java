@@ -28,7 +28,7 @@ final class Episodes {
             new Choice("backup and restore", 3, false, new Restore()),
             new Choice("change of key", 12, true, new Rekeying()),
             new Choice("destroy and create again", 4, true, new Recreation()),
-            new Choice("unused election", 1, true, new UnusedElection()));
+            new Choice("unused election", 4, true, new UnusedElection()));
 
     private Episodes() {}
 

@@ -72,9 +72,9 @@ final class Events implements Workload {
         final Topic<String> topic = instance.topic(TOPIC);
         topics.put(instance, topic);
         topic.subscribe(From.now(), "", new Subscriber(instance, name -> {}));
-        final Pace pace = new Pace(stage);
+        final Pace pace = new Pace(stage, events);
         return () -> {
-            if (pace.isDue()) {
+            if (pace.isDue(stage.setup().pause())) {
                 final String name = events.nextName();
                 final Place before = places.greatest();
                 instance.await(

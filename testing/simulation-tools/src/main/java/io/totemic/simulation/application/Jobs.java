@@ -47,7 +47,7 @@ final class Jobs implements Workload {
     public Worker open(final Instance instance) {
         final WorkQueue<String> queue = instance.queue(QUEUE);
         final List<Running> running = new ArrayList<>();
-        final Pace pace = new Pace(stage);
+        final Pace pace = new Pace(stage, jobs);
         queue.consumeAsync(SLOTS, PATIENT, job -> {
             final CompletableFuture<Void> handled = new CompletableFuture<>();
             instance.soon(() -> {
@@ -59,7 +59,7 @@ final class Jobs implements Workload {
         return () -> {
             running.stream().filter(job -> job.end.compareTo(stage.now()) <= 0).forEach(this::finish);
             running.removeIf(job -> job.done.isDone());
-            if (pace.isDue()) {
+            if (pace.isDue(stage.setup().pause())) {
                 put(instance, queue, pace);
             }
         };

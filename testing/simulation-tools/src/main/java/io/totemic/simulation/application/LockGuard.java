@@ -11,6 +11,7 @@ import java.util.Optional;
 /** A lock that an instance requests again and again, and keeps for a few pieces of work. */
 final class LockGuard implements Guard {
     private static final Duration PATIENCE_MAX = Duration.ofSeconds(6);
+    private static final Duration PAUSE_MAX = Duration.ofMillis(800);
 
     private final Stage stage;
     private final Instance instance;
@@ -39,7 +40,7 @@ final class LockGuard implements Guard {
         }
         if (grant.isEmpty() && !isRequesting && stage.now().compareTo(nextRequest) >= 0) {
             isRequesting = true;
-            nextRequest = stage.now().plus(stage.upTo(stage.setup().pause()));
+            nextRequest = stage.now().plus(stage.upTo(PAUSE_MAX));
             instance.await(
                     instance.acquire(key, stage.upTo(PATIENCE_MAX)),
                     this::onAnswer,

@@ -43,13 +43,11 @@ final class Records implements Workload {
     @Override
     public Worker open(final Instance instance) {
         final SharedMap<String, String> map = instance.map(MAP);
-        final Pace pace = new Pace(
-                stage,
-                () -> instance.node().filter(stage.setup().busy()::contains).isPresent()
-                        ? BUSY_PAUSE
-                        : stage.setup().pause());
+        final Pace pace = new Pace(stage, writes);
         return () -> {
-            if (pace.isDue()) {
+            final boolean isBusy =
+                    instance.node().filter(stage.setup().busy()::contains).isPresent();
+            if (pace.isDue(isBusy ? BUSY_PAUSE : stage.setup().pause())) {
                 final String key = writes.nextName();
                 final Place before = revisions.greatest();
                 instance.await(

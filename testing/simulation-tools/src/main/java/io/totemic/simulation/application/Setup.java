@@ -63,7 +63,7 @@ record Setup(
                 random.nextInt(4) == 0,
                 random.nextInt(6) == 0,
                 random.nextInt(12) == 0,
-                Duration.ofMillis(random.nextBoolean() ? 600 : 2_000));
+                Duration.ofMillis(random.nextBoolean() ? 1_000 : 2_500));
     }
 
     private static NodeId anyOf(final NodeSet nodes, final SplittableRandom random) {

@@ -15,7 +15,7 @@ final class UnusedElection implements Episode {
     private static final String NAME = "the nightly office";
 
     /** Keepers close an election after five minutes without a lock. */
-    private static final Duration UNUSED = Duration.ofMinutes(5).plusSeconds(5);
+    private static final Duration UNUSED = Duration.ofMinutes(5);
 
     @Override
     public boolean isPossible(final Stage stage) {
@@ -32,12 +32,15 @@ final class UnusedElection implements Episode {
         // Minutes of load would cost more than all other episodes together.
         final List<ClientInstance> clients = application.clients();
         clients.forEach(ClientInstance::kill);
-        stage.runFor(UNUSED);
-        stage.findings()
-                .check(
-                        stage.totemic(stage.hosts().nodes().lowest()).replicas().status().stream()
-                                .noneMatch(status -> status.group().endsWith(NAME)),
-                        () -> "Procedure: the keepers have not closed an unused election");
+        stage.runFor(UNUSED.minus(TimeLimits.CLIENT));
+        stage.await(
+                "Procedure",
+                TimeLimits.CALLS,
+                () -> stage.totemic(stage.hosts().nodes().lowest()).replicas().status().stream()
+                        .filter(status -> status.group().endsWith(NAME))
+                        .map(status -> "the keepers have not closed an unused election")
+                        .findFirst());
+        stage.findings().tell("the election is closed");
         clients.forEach(ended -> application.startClient());
         leadOnce(cast, database);
     }
