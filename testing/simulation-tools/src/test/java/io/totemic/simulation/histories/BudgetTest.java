@@ -212,7 +212,7 @@ final class BudgetTest {
         }
         for (int node = 1; node <= 3; node++) {
             assertThat(useOn(cluster, node).usedBytes())
-                    .isBetween(BUDGET - 2L * VALUE.length, BUDGET + BUDGET / 8 + 3L * VALUE.length);
+                    .isBetween(BUDGET - 2L * VALUE.length, BUDGET + BUDGET / 16 + 3L * VALUE.length);
         }
     }
 
