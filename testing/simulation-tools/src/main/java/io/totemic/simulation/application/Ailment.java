@@ -21,6 +21,9 @@ import java.util.Optional;
  * @param naming the time within which the others must call the node sick; empty if the manual promises none
  */
 record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
+    /** Only pauses of more than about 0.2 s count towards a ban. */
+    private static final Duration STALL = Duration.ofMillis(300);
+
     /** The faults besides those of {@link Sickness}. */
     private enum Outage {
         FAILED_HOST,
@@ -28,6 +31,7 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
         ORDERLY_STOP,
         PARTITION,
         PAUSE,
+        STALLS,
         BLOCKED_DISPATCHER
     }
 
@@ -87,10 +91,12 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
                                 stage.upTo(stage.limits()
                                         .standstill(1, Duration.ZERO)
                                         .multipliedBy(2)));
+            case STALLS -> stage.hosts().stall(node, STALL.plus(stage.upTo(STALL)), STALL.multipliedBy(3));
             case BLOCKED_DISPATCHER -> cluster.blockReplicaDispatcher(node.value());
         }
         return new Ailment(
-                1,
+                // A ban takes at least four pauses.
+                outage == Outage.STALLS ? 3 : 1,
                 Duration.ZERO,
                 outage == Outage.BLOCKED_DISPATCHER
                         ? Optional.of(stage.limits().namingOfReplicas())

@@ -41,7 +41,10 @@ public final class ApplicationRun {
                 random,
                 setup,
                 new Hosts(cluster, surroundings.fileOf()),
-                new TimeLimits(surroundings.fileOf().apply(setup.nodes()).totem(), surroundings.silence()),
+                new TimeLimits(
+                        surroundings.fileOf().apply(setup.nodes()).totem(),
+                        surroundings.silence(),
+                        cluster.all().size()),
                 findings);
     }
 

@@ -25,6 +25,7 @@ final class Checkpoint {
     void pass() {
         stage.hosts().heal();
         application.clients().forEach(instance -> instance.client().heal());
+        application.nodes().forEach(instance -> instance.setListenersHanging(false));
         operator.awaitReady();
         final Duration ready = stage.now();
         final List<Workload> workloads = application.workloadsOf(application.instances());

@@ -8,8 +8,6 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Demands that the healthy nodes name a sick node in time, and never name a healthy one. */
 final class Diagnoses {
@@ -17,7 +15,8 @@ final class Diagnoses {
     private final Operator operator;
     private final NodeSet healthy;
     private final Duration began;
-    private final Map<NodeId, Duration> unnamed = new TreeMap<>();
+    private NodeSet unnamed = NodeSet.EMPTY;
+    private Duration limit = Duration.ZERO;
 
     /** For a fault that begins now. */
     Diagnoses(final Stage stage, final Operator operator, final NodeSet healthy) {
@@ -27,8 +26,10 @@ final class Diagnoses {
         began = stage.now();
     }
 
-    void expect(final NodeId sick, final Duration within) {
-        unnamed.put(sick, within);
+    /** At least one of these nodes must be named within this time. */
+    void expect(final NodeSet suspects, final Duration within) {
+        unnamed = suspects;
+        limit = within;
     }
 
     void look() {
@@ -38,15 +39,16 @@ final class Diagnoses {
                         .check(
                                 !healthy.contains(sick.node()),
                                 () -> "Names: node " + witness + " says of a healthy node that " + sick.sentence());
-                if (unnamed.remove(sick.node()) != null) {
+                if (unnamed.contains(sick.node())) {
                     stage.findings().count("sick nodes named");
+                    unnamed = NodeSet.EMPTY;
                 }
             }
         }
-        unnamed.forEach((node, limit) -> stage.findings()
+        stage.findings()
                 .check(
-                        stage.now().minus(began).compareTo(limit) <= 0,
-                        () -> "Names: nobody has called node " + node + " sick within " + Findings.seconds(limit)));
+                        isComplete() || stage.now().minus(began).compareTo(limit) <= 0,
+                        () -> "Names: nobody has called node " + unnamed + " sick within " + Findings.seconds(limit));
     }
 
     boolean isComplete() {

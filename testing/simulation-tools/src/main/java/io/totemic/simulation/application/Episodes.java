@@ -20,6 +20,8 @@ final class Episodes {
             new Choice("fault of a minority", 24, false, new MinorityFault()),
             new Choice("fault of a client", 3, false, new ClientFault()),
             new Choice("turmoil", 6, false, new Turmoil()),
+            new Choice("aftershocks", 5, false, new Aftershocks()),
+            new Choice("fault of one path", 2, false, new PathFault()),
             new Choice("power failure", 3, false, new PowerFailure()),
             new Choice("full budget", 6, true, new FullBudget()),
             new Choice("rolling restart", 2, false, new RollingRestart()),

@@ -22,13 +22,17 @@ import java.util.function.Function;
 /** The hosts of the cluster: which of them the nodelist names, and which are paused. */
 final class Hosts {
     /** The token of a busy ring never rests, so a faster network would only make a run cost more. */
-    private static final LinkConditions NETWORK = LinkConditions.CALM.delaying(2_500_000L, 500_000L);
+    static final Duration HOP = Duration.ofMillis(5);
+
+    private static final long JITTER_NS = 500_000L;
+    private static final LinkConditions NETWORK = LinkConditions.CALM.delaying(HOP.toNanos() - JITTER_NS, JITTER_NS);
 
     private final SimulatedCluster cluster;
     private final Function<NodeSet, ClusterConfig> fileOf;
     private final Map<NodeId, Duration> pausedUntil = new TreeMap<>();
     private final List<Consumer<NodeId>> onPause = new ArrayList<>();
     private NodeSet nodes = NodeSet.EMPTY;
+    private long repairs;
 
     Hosts(final SimulatedCluster cluster, final Function<NodeSet, ClusterConfig> fileOf) {
         this.cluster = cluster;
@@ -72,6 +76,16 @@ final class Hosts {
         onPause.forEach(listener -> listener.accept(node));
     }
 
+    /** Pauses the node again and again, until the hosts are healed. */
+    void stall(final NodeId node, final Duration time, final Duration interval) {
+        final long repairsBefore = repairs;
+        cluster.every(interval, () -> {
+            if (repairs == repairsBefore) {
+                pause(node, time);
+            }
+        });
+    }
+
     void whenPaused(final Consumer<NodeId> listener) {
         onPause.add(listener);
     }
@@ -87,6 +101,7 @@ final class Hosts {
 
     /** Waits for the end of all pauses, and ends all other faults of the hosts and their network. */
     void heal() {
+        repairs++;
         pausedUntil.values().stream()
                 .max(Duration::compareTo)
                 .filter(end -> end.compareTo(cluster.now()) > 0)

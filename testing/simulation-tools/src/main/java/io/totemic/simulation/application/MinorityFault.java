@@ -31,7 +31,7 @@ final class MinorityFault implements Episode {
         final Diagnoses diagnoses = new Diagnoses(stage, cast.operator(), nodes.minus(victims));
         // The fault of a second node may hide that of the first.
         if (victims.size() == 1) {
-            ailments.get(0).naming().ifPresent(within -> diagnoses.expect(victims.lowest(), within));
+            ailments.get(0).naming().ifPresent(within -> diagnoses.expect(victims, within));
         }
         final int exclusions = ailments.stream().mapToInt(Ailment::exclusions).sum();
         final Duration distance = ailments.stream().map(Ailment::distance).reduce(Duration.ZERO, Duration::plus);

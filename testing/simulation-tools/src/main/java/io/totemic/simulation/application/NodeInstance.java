@@ -21,10 +21,13 @@ import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TopicSettings;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** The application on one start of an embedded node. */
 final class NodeInstance extends Instance {
@@ -33,6 +36,8 @@ final class NodeInstance extends Instance {
     private final MapSettings<String, String> mapSettings;
     private final Locks locks;
     private final Map<String, SharedMap<String, String>> maps = new TreeMap<>();
+    private final List<Runnable> hungListeners = new ArrayList<>();
+    private boolean areListenersHanging;
 
     NodeInstance(
             final TotemicNode totemic,
@@ -48,6 +53,24 @@ final class NodeInstance extends Instance {
 
     TotemicNode totemic() {
         return totemic;
+    }
+
+    /** The thread for the listeners of roles, which runs in the steps of this process unless it hangs. */
+    Executor listeners() {
+        return task -> {
+            if (areListenersHanging) {
+                hungListeners.add(task);
+            } else {
+                soon(task);
+            }
+        };
+    }
+
+    void setListenersHanging(final boolean areHanging) {
+        areListenersHanging = areHanging;
+        final List<Runnable> waiting = List.copyOf(hungListeners);
+        hungListeners.clear();
+        waiting.forEach(listeners()::execute);
     }
 
     @Override

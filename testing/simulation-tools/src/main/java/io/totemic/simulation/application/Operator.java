@@ -11,6 +11,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.SickNode;
 import io.totemic.simulation.NodeView;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 
 /** The steps of which the procedures of the manual consist. */
 final class Operator {
+    private static final Duration STORING = Duration.ofMillis(200);
+
     private final Stage stage;
     private final Hosts hosts;
 
@@ -107,14 +110,23 @@ final class Operator {
         stage.runFor(stage.limits().exclusion());
     }
 
-    /** Writes a file with these nodes, and reloads it on one that runs. */
+    /** Writes a file with these nodes, and reloads it on one that runs. A disk may hang just then. */
     void reload(final NodeSet listed) {
         stage.findings().tell("reload with nodes " + listed);
         hosts.distribute(listed);
         final NodeId node = stage.anyOf(listed.and(stage.cluster().up()));
+        final NodeId slow = stage.anyOf(listed);
+        if (stage.isDrawn(4)) {
+            stage.findings().tell("the disk of node " + slow + " hangs for a while");
+            stage.cluster()
+                    .act(new Action.SlowDisk(
+                            slow, stage.limits().exclusion().plusSeconds(1).toNanos()));
+        }
         final ReloadResult result =
                 repeat(() -> stage.totemic(node).services().reload(), ReloadResult.TryAgain.class::isInstance);
         stage.findings().check(result instanceof ReloadResult.Made, () -> "Procedure: a reload ends with " + result);
+        // The nodes store the change a moment after they have applied their files.
+        stage.cluster().runFor(STORING).act(new Action.SlowDisk(slow, 0));
     }
 
     /** Gives a command again for as long as its answer asks for that. */

@@ -27,6 +27,7 @@ final class TimeLimits {
     /** When a member is named of which one kind of traffic does not get through, even if that does no harm. */
     static final Duration NAMING_OF_STREAMS = Duration.ofSeconds(11);
 
+    static final Duration NAMING_OF_PATHS = NAMING_OF_STREAMS.plusSeconds(7);
     static final Duration NAMING_OF_LONG_FRAMES = Duration.ofSeconds(55);
     static final Duration NAMING_OF_DISTANCE = Duration.ofSeconds(14);
 
@@ -41,12 +42,14 @@ final class TimeLimits {
     /** Two changes of the ring take about twenty rotations each, and the four calls of a turn up to four each. */
     private static final int ROTATIONS = 2 * 20 + 4 * 4;
 
+    private final Duration rotation;
     private final Duration token;
     private final Duration consensus;
     private final Duration hold;
     private final Duration silence;
 
-    TimeLimits(final TotemConfig totem, final Duration silence) {
+    TimeLimits(final TotemConfig totem, final Duration silence, final int hosts) {
+        rotation = Hosts.HOP.multipliedBy(hosts);
         token = Duration.ofMillis(totem.tokenMs());
         consensus = Duration.ofMillis(totem.consensusMs());
         hold = Duration.ofMillis(totem.holdMs());
@@ -92,6 +95,6 @@ final class TimeLimits {
                 .multipliedBy(exclusions)
                 .plus(takeover())
                 .plus(TURN)
-                .plus(distance.multipliedBy(ROTATIONS));
+                .plus(rotation.plus(distance).multipliedBy(ROTATIONS));
     }
 }

@@ -69,6 +69,7 @@ final class Turmoil implements Episode {
             case 3 -> stage.cluster().blockReplicaDispatcher(node);
             case 4 -> stage.cluster().failDurableWrites(node);
             case 5, 6 -> stage.cluster().unblockReplicas(node);
+            case 7 -> cast.application().nodes().forEach(instance -> instance.setListenersHanging(stage.isDrawn(3)));
             default -> cast.sideFault().run();
         }
     }
