@@ -16,6 +16,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.membership.SealRing;
 import io.totemic.membership.core.MembershipSettings;
+import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -113,6 +114,9 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
     /** End this ring, if it is the current one, so that its members form the next. */
     public record RenewRing(RingId ringId) implements Command {}
+
+    /** A service has found one of its own invariants broken, so the node must end. */
+    record ServiceBroken(InvariantViolation cause) implements Command {}
 
     private record LeaveAnnounced() implements Command {}
 
@@ -507,6 +511,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                     membership.tell(new MembershipActor.Readmit());
                     votequorum.tell(new LeaseCommand.Readmit());
                     return this;
+                })
+                .onMessage(ServiceBroken.class, m -> {
+                    failStop.fail("a service", m.cause());
+                    return Behaviors.stopped();
                 })
                 .onMessage(RenewRing.class, m -> {
                     membership.tell(new MembershipActor.RenewRing(m.ringId()));

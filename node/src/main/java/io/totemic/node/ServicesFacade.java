@@ -9,6 +9,7 @@ import io.totemic.calls.Callbacks;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
@@ -192,5 +193,10 @@ final class ServicesFacade implements NodeServices {
     @Override
     public void renewRing(final RingId ring) {
         protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring));
+    }
+
+    @Override
+    public void failStop(final InvariantViolation cause) {
+        protocolActors.getNow(null).guardian().tell(new NodeGuardian.ServiceBroken(cause));
     }
 }

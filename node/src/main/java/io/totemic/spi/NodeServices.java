@@ -9,6 +9,7 @@ import io.totemic.budget.StateBudget;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
@@ -102,4 +103,7 @@ public interface NodeServices {
 
     /** Ends this ring, because a replica cannot continue on it but could on the next one. */
     void renewRing(RingId ring);
+
+    /** Ends the node, because a service has found one of its own invariants broken. */
+    void failStop(InvariantViolation cause);
 }

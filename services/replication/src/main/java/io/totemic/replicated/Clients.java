@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.protocol.Invariants;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
@@ -198,6 +199,13 @@ final class Clients<S, R> {
     }
 
     private <T> void reply(final Consumer<Answer<T>> client, final Answer<T> answer) {
+        if (answer instanceof Done<T> done) {
+            Invariants.check(
+                    done.place().equals(place()),
+                    "an answer shows %s, but clients may see only %s",
+                    done.place(),
+                    version);
+        }
         replies.add(() -> client.accept(answer));
     }
 

@@ -5,11 +5,13 @@
 package io.totemic.replicated;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Invariants;
 import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.StateEffect;
+import io.totemic.replicated.core.Version;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,8 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     /** A replica takes part in no round while it replays, so after this time at most it asks for a snapshot. */
     private static final long REPLAY_MAX_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private record Versioned<S>(S state, Version version) {}
+
     private final StateMachine<S, C, R> machine;
     private final ReplicationSettings<S, C> settings;
     private final Clients<S, R> clients;
@@ -42,9 +46,14 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     private final ArrayDeque<StateEffect> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long decodingBytes;
+    private Version decodingVersion;
     private boolean isDecoding;
     private S state;
-    private S checkpoint;
+
+    /** The version of {@link #state}, by the steps that were really applied to it. */
+    private Version version;
+
+    private Versioned<S> checkpoint;
     private StateEffect.Replay dueReplay;
 
     /** Begins with the state that the clients see. */
@@ -64,6 +73,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         this.report = report;
         this.log = log;
         state = clients.state();
+        version = clients.version();
     }
 
     S state() {
@@ -109,7 +119,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     }
 
     void onDecoded(final S decoded) {
-        replace(decoded);
+        replace(decoded, decodingVersion);
         isDecoding = false;
         while (!isDecoding && !waiting.isEmpty()) {
             waitingBytes -= bytesOf(waiting.getFirst());
@@ -130,6 +140,8 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     @Override
     public void apply(final StateEffect.Apply effect) {
         final LogEntry.Executed entry = effect.entry();
+        Invariants.check(
+                entry.version().isCommandAfter(version), "command %s cannot follow %s", entry.version(), version);
         final Place place = Place.of(entry.version());
         final StateMachine.Applied<S, R> applied =
                 machine.apply(state, settings.commands().decode(entry.command()), entry.sender(), place);
@@ -150,13 +162,19 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     private void store(final LogEntry entry) {
         memory.onApplied(entry.sizeBytes());
         if (log != null && clients.isDurable()) {
-            log.add(entry);
+            log.add(version, entry);
         }
+        version = entry.version();
     }
 
     @Override
     public void retain(final StateEffect.Retain effect) {
         final LogEntry.Agreed entry = effect.entry();
+        Invariants.check(
+                effect.base().isSameState(version),
+                "the round continues from %s, but this replica has the state %s",
+                effect.base(),
+                version);
         if (entry.replicas() > 0) {
             clients.becomeDurable();
         }
@@ -181,7 +199,9 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void keepCheckpoint(final StateEffect.KeepCheckpoint effect) {
-        checkpoint = effect.isOfClients() ? clients.state() : state;
+        checkpoint = effect.isOfClients()
+                ? new Versioned<>(clients.state(), clients.version())
+                : new Versioned<>(state, version);
     }
 
     @Override
@@ -200,7 +220,13 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         final long allowedNs = Math.min(REPLAY_MAX_NS, timeLimit.toNanos() / 2);
         final StateEffect.Replay replay = dueReplay;
         dueReplay = null;
-        S next = replay.isFromCheckpoint() ? checkpoint : state;
+        final Versioned<S> base = replay.isFromCheckpoint() ? checkpoint : new Versioned<>(state, version);
+        Invariants.check(
+                replay.base().equals(base.version),
+                "the entries after %s cannot be applied to %s",
+                replay.base(),
+                base.version);
+        S next = base.state;
         final long beganNs = nowNs.getAsLong();
         for (final LogEntry entry : replay.entries()) {
             if (nowNs.getAsLong() - beganNs > allowedNs && core.onReplayFailed(out)) {
@@ -219,7 +245,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             }
         }
         if (replay.isFromCheckpoint()) {
-            replace(next);
+            replace(next, replay.end());
         } else {
             state = next;
             replay.entries().forEach(this::store);
@@ -246,6 +272,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     @Override
     public void installSnapshot(final StateEffect.InstallSnapshot effect) {
         isDecoding = true;
+        decodingVersion = effect.version();
         decodingBytes = effect.snapshot().remainingBytes();
         memory.onStateBytes(decodingBytes);
         report.onSnapshot(effect.snapshot().remainingBytes());
@@ -259,11 +286,12 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void forget(final StateEffect.Forget effect) {
-        replace(machine.initialState());
+        replace(machine.initialState(), Version.UNKNOWN);
     }
 
-    private void replace(final S other) {
+    private void replace(final S other, final Version ofOther) {
         state = other;
+        version = ofOther;
         memory.onReplaced();
         if (log != null) {
             log.startOver();

@@ -11,6 +11,7 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.replicated.ReplicaSignal.CallRead;
@@ -252,6 +253,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             final String reason = "the state machine has failed: " + thrown;
             resources.registration().fail(reason);
             end(ServiceEnd.Kind.FAILED.because(reason));
+            if (thrown instanceof InvariantViolation broken) {
+                resources.services().failStop(broken);
+            }
             throw thrown;
         }
     }

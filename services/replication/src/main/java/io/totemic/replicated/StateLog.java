@@ -7,6 +7,7 @@ package io.totemic.replicated;
 import io.totemic.ByteGroup;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.core.LogEntry;
 import io.totemic.replicated.core.ReplicaSet;
@@ -66,6 +67,13 @@ final class StateLog<S> {
     private long waitingBytes;
     private long underWayBytes;
     private Version version;
+
+    /** The version that the first waiting entry follows. */
+    private Version waitingBase;
+
+    /** The version of the last write that has succeeded; null after a failure, when the end of the file is unknown. */
+    private Version onDisk;
+
     private int replicas;
     private ReplicaSet set = ReplicaSet.NONE;
     private long snapshotBytes;
@@ -95,8 +103,17 @@ final class StateLog<S> {
         return trouble;
     }
 
-    /** This entry was applied. */
-    void add(final LogEntry entry) {
+    /** This entry was applied to the state of version {@code base}. */
+    void add(final Version base, final LogEntry entry) {
+        Invariants.check(
+                isSnapshotDue || base.equals(version),
+                "entry %s follows %s, and cannot be appended to a log that ends at %s",
+                entry.version(),
+                base,
+                version);
+        if (waiting.isEmpty()) {
+            waitingBase = base;
+        }
         version = entry.version();
         isBehind = true;
         if (entry instanceof LogEntry.Agreed agreed) {
@@ -165,6 +182,11 @@ final class StateLog<S> {
     }
 
     private CompletionStage<Written> writeEntries(final Written written) {
+        Invariants.check(
+                waitingBase.equals(onDisk),
+                "the entries after %s cannot be appended to a file that ends at %s",
+                waitingBase,
+                onDisk);
         final List<byte[]> entries = waiting;
         waiting = new ArrayList<>();
         underWayBytes = waitingBytes;
@@ -194,6 +216,7 @@ final class StateLog<S> {
     }
 
     void onWritten(final Written written) {
+        onDisk = written.version();
         snapshotBytes = written.snapshotBytes();
         memory.onStateBytes(snapshotBytes + entryBytes);
         underWayBytes = 0;
@@ -207,6 +230,7 @@ final class StateLog<S> {
 
     /** Nothing is written until {@link #resume}. */
     void onFailed(final IOException failure) {
+        onDisk = null;
         underWayBytes = 0;
         final String now = path + " cannot be written: " + failure;
         if (!now.equals(trouble)) {

@@ -5,6 +5,7 @@
 package io.totemic.map.core;
 
 import io.totemic.budget.core.Padding;
+import io.totemic.protocol.Invariants;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Starts;
@@ -267,6 +268,8 @@ public final class MapState implements Timed {
         long newBytes = bytes;
         Padding newPadding = padding;
         if (before != null) {
+            Invariants.check(
+                    isIndexed(key, before), "the entry of version %s is missing in an index", before.version());
             newBytes -= bytesOf(key, before);
             newPadding = newPadding.minus(key.length()).minus(before.value().length());
             newEndings = isTimed(before) ? newEndings.minus(new Ending(before.endsAtTick(), key)) : newEndings;
@@ -281,6 +284,9 @@ public final class MapState implements Timed {
         final boolean isVisible =
                 before == null || after == null || !before.version().equals(after.version());
         final EntryTree newEntries = entries.with(slot, after);
+        Invariants.check(
+                newBytes >= (long) ENTRY_BYTES * newEntries.size() && (newBytes == 0 || !newEntries.isEmpty()),
+                "the size of the map does not match its entries");
         Spellings index = notes.spellings();
         if (before == null) {
             index = index.plus(key, isCanonical, newEntries);
@@ -297,6 +303,11 @@ public final class MapState implements Timed {
                 isVisible ? notes.afterChange(key, index, newBytes) : notes);
     }
 
+    private boolean isIndexed(final Bytes key, final Stored stored) {
+        return (!isTimed(stored) || endings.contains(new Ending(stored.endsAtTick(), key)))
+                && (stored.owner() == null || owned.contains(key));
+    }
+
     private static boolean isTimed(final Stored stored) {
         return stored.endsAtTick() != Stored.NEVER;
     }
@@ -309,8 +320,13 @@ public final class MapState implements Timed {
         MapState left =
                 new MapState(entries, endings, owned, bytes, padding, next.number(), notes.atTick(next.number()));
         while (!left.endings.isEmpty() && left.endings.first().tick() <= next.number()) {
-            final Bytes key = left.endings.first().key();
-            left = left.replace(left.entries.slotOf(key), null, false);
+            final Ending ending = left.endings.first();
+            final EntryTree.Slot slot = left.entries.slotOf(ending.key());
+            Invariants.check(
+                    slot.value() != null && slot.value().endsAtTick() == ending.tick(),
+                    "tick %s would remove an entry that does not end then",
+                    ending.tick());
+            left = left.replace(slot, null, false);
         }
         return new Outcome(left, new MapResult.Ticked(true));
     }
@@ -320,6 +336,8 @@ public final class MapState implements Timed {
         MapState left = with(notes.withoutClaims());
         for (final Bytes key : owned) {
             final Stored stored = entries.get(key);
+            Invariants.check(
+                    stored != null && stored.owner() != null, "an entry without an owner is indexed as ephemeral");
             if (!stayed.contains(stored.owner())) {
                 left = left.replace(left.entries.slotOf(key), null, false);
             }

@@ -5,6 +5,7 @@
 package io.totemic.queue.core;
 
 import io.totemic.budget.core.Padding;
+import io.totemic.protocol.Invariants;
 import java.util.EnumMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -86,6 +87,11 @@ public final class JobTable {
             nextBytes += after.bytes();
             nextPadding = nextPadding.plus(after.value().length());
         }
+        int inPhases = 0;
+        for (final TreePSet<StoredJob> jobs : next.values()) {
+            inPhases += jobs.size();
+        }
+        Invariants.check(inPhases == nextById.size(), "each job must be in exactly one phase");
         return new JobTable(nextById, next, nextBytes, nextPadding);
     }
 }

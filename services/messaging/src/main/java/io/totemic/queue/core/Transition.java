@@ -5,6 +5,7 @@
 package io.totemic.queue.core;
 
 import io.totemic.protocol.RareBranch;
+import io.totemic.protocol.Invariants;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Starts;
@@ -268,6 +269,10 @@ public final class Transition {
         while (!consumers.free().isEmpty() && !jobs.in(Phase.READY).isEmpty()) {
             final StoredConsumer consumer = consumers.free().first();
             final StoredJob ready = jobs.in(Phase.READY).first();
+            Invariants.check(
+                    consumer.hasRoom() && !consumer.claims().containsKey(ready.id()),
+                    "job %s cannot go to a consumer that is full, or has it already",
+                    ready.id());
             final StoredJob claimed = ready.withAttempts(ready.attempts() + 1, ready.error())
                     .claimedBy(
                             new StoredJob.Holder(consumer.id(), place, ready.rank()),
@@ -309,6 +314,8 @@ public final class Transition {
     /** Takes a job from its consumer, and returns the policy of that consumer. */
     private RetryPolicy release(final StoredJob job, final boolean mayStillRun) {
         final StoredConsumer consumer = consumers.byId().get(job.holder().consumer());
+        Invariants.check(
+                consumer != null && consumer.has(job.claim()), "job %s is claimed, but not by its consumer", job.id());
         consumers = consumers.with(consumer.without(job.id(), mayStillRun));
         return consumer.policy();
     }

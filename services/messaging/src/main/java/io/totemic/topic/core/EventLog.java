@@ -5,6 +5,7 @@
 package io.totemic.topic.core;
 
 import io.totemic.budget.core.Padding;
+import io.totemic.protocol.Invariants;
 import io.totemic.replicated.Place;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,10 @@ public record EventLog(
         TreePMap<Place, Break> breaks,
         long bytes,
         Padding padding) {
+
+    public EventLog {
+        Invariants.check(events.isEmpty() ? bytes == 0 : bytes > 0, "the size of the topic does not match its events");
+    }
 
     /** A log without events. */
     public static EventLog after(final Place floor, final long removed, final TreePMap<Place, Break> breaks) {
@@ -54,6 +59,7 @@ public record EventLog(
             place = Page.justAfter(place);
             kept = kept.plus(place, new StoredEvent(place, event.key(), event.value(), event.tick()));
         }
+        Invariants.check(kept.size() == events.size(), "a new life must keep all %s events", events.size());
         // A subscriber that begins at the floor must not be taken for one of the earlier life.
         final Place start = floor.compareTo(next.confirmed()) > 0 ? next.place() : floor;
         return new EventLog(kept, start, removed, breaksBeyond(start).plus(next.place(), next), bytes, padding);

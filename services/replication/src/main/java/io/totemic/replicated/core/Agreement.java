@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>Otherwise a new life begins, or none, as {@link NewLife} says. {@link Majorities} says how replicas are counted.
+ * The file {@code agreement-table.txt} of the tests specifies the decisions case by case.
  */
 final class Agreement {
 
@@ -62,6 +63,7 @@ final class Agreement {
     private Reports reports;
     private Majorities majorities;
     private boolean isAdoption;
+    private boolean lacksCopies;
     private Restores restores = Restores.NONE;
     private Predicate<Report> isUnrelated = report -> false;
 
@@ -109,27 +111,47 @@ final class Agreement {
         hasLeasedReads &= tell.hasLeasedReads();
         hasApplication |= !tell.isKeeper();
         if (isComplete()) {
-            if (canWitness) {
-                newLife = Collections.min(
-                        told.values().stream().map(this::newLifeSettingOf).toList());
-            }
-            count(new Reports(List.copyOf(received.values())));
-            if (hasRoster()) {
-                // An adopted file may be any copy. It is used only where the cluster has no state of its own.
-                if (reports.any(report -> report.isKnown() && !report.isAdopted())) {
-                    count(reports.disregarding(Report::isAdopted));
-                } else if (capabilities.has(Capability.WHOLE_BACKUPS)) {
-                    compareAdopted();
-                }
-                final Reports own = reports;
-                isUnrelated = own.unrelated().and(own.all()::contains);
-                count(reports.disregarding(isUnrelated));
-                preferRunning();
-                if (tellsLivesApart && wasDurable()) {
-                    preferLifeOfMajority();
-                    count(reports.ofChosenLife());
-                }
-            }
+            evaluate();
+        }
+    }
+
+    private void evaluate() {
+        if (canWitness) {
+            newLife = Collections.min(
+                    told.values().stream().map(this::newLifeSettingOf).toList());
+        }
+        count(new Reports(List.copyOf(received.values())));
+        if (hasRoster()) {
+            takeAwaySayOfDoubtfulFiles();
+        }
+        lacksCopies = wouldLackCopies();
+    }
+
+    /**
+     * A file may be foreign, stale or a copy, so it can lose its say. Each step counts anew, because the chosen state
+     * and its nodes change when a report drops out. The steps go from the most certain evidence to the least certain,
+     * so that a file which an earlier step has ruled out cannot tip a later one:
+     *
+     * <ol>
+     *   <li>An operator has adopted the file, so it may be any copy.
+     *   <li>The file cannot be shown to be of the history that most members have.
+     *   <li>The file is of this history, but running replicas prove that nobody relies on its later entries.
+     *   <li>The file is of another life than the one that the disks of a majority have.
+     * </ol>
+     */
+    private void takeAwaySayOfDoubtfulFiles() {
+        if (reports.any(report -> report.isKnown() && !report.isAdopted())) {
+            count(reports.disregarding(Report::isAdopted));
+        } else if (capabilities.has(Capability.WHOLE_BACKUPS)) {
+            compareAdopted();
+        }
+        final Reports own = reports;
+        isUnrelated = own.unrelated().and(own.all()::contains);
+        count(reports.disregarding(isUnrelated));
+        preferRunning();
+        if (tellsLivesApart && wasDurable()) {
+            preferLifeOfMajority();
+            count(reports.ofChosenLife());
         }
     }
 
@@ -312,7 +334,11 @@ final class Agreement {
      * the most recent one, but they keep no copy of it.
      */
     boolean hasTooFewCopies() {
-        if (isDurable() || isAskedToBegin || StatePolicy.of(newLife).mayBeLost()) {
+        return lacksCopies && !isAskedToBegin;
+    }
+
+    private boolean wouldLackCopies() {
+        if (isDurable() || StatePolicy.of(newLife).mayBeLost()) {
             return false;
         }
         final ReplicaSet next = nextSet().completed();
@@ -441,6 +467,11 @@ final class Agreement {
                 roster.nodes().minus(reports.present()),
                 isEnough() && hasTooFewCopies(),
                 restores);
+    }
+
+    /** The reports as they count, without the files that have no say. */
+    Reports reports() {
+        return reports;
     }
 
     Version chosen() {

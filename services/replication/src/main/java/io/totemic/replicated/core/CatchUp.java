@@ -46,6 +46,10 @@ final class CatchUp {
         this.tail = tail;
     }
 
+    LogTail tail() {
+        return tail;
+    }
+
     boolean isTransferring() {
         return transfer != null;
     }
@@ -189,7 +193,7 @@ final class CatchUp {
     void install(final ByteSource snapshot, final Version chosen, final Effects<ReplicaEffect> out) {
         snapshotsDecoding++;
         tail.restartAt(chosen);
-        out.add(new StateEffect.InstallSnapshot(snapshot));
+        out.add(new StateEffect.InstallSnapshot(chosen, snapshot));
     }
 
     void onInstalled() {
@@ -205,7 +209,7 @@ final class CatchUp {
                         .findFirst())
                 .orElse(null);
         if (replayed != null) {
-            out.add(new StateEffect.Replay(isStepBack(), replayed.entries()));
+            out.add(new StateEffect.Replay(isStepBack(), replayed.base(), replayed.entries()));
         }
         return replayed != null;
     }

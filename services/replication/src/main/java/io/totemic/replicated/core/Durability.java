@@ -5,6 +5,7 @@
 package io.totemic.replicated.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.util.ArrayList;
@@ -153,6 +154,7 @@ final class Durability {
             return;
         }
         if (index > confirmedIndex) {
+            checkConfirmed(index);
             confirmedIndex = index;
             isRestarted = false;
             isOnDisks = true;
@@ -163,6 +165,17 @@ final class Durability {
             isLifeNoted = true;
             out.add(new ReplicaEffect.StoreLife(begun.life(), begun.epoch()));
         }
+    }
+
+    private void checkConfirmed(final long index) {
+        int disks = 0;
+        for (final long each : stored.values()) {
+            Invariants.check(
+                    each >= begun.index(), "a report of entry %s counts in a round that began at %s", each, begun);
+            disks += each >= index ? 1 : 0;
+        }
+        Invariants.check(
+                2 * disks > replicas, "entry %s cannot be confirmed by %s disks of %s", index, disks, replicas);
     }
 
     /** The last index that enough disks have; 0 if there is none. */

@@ -159,6 +159,13 @@ public final class LogTail {
         return end;
     }
 
+    /** Whether the tail tells which version the state had at this index. */
+    boolean hasIndex(final long index) {
+        final long first =
+                segments.isEmpty() ? end.index() : segments.getFirst().base.index();
+        return end.isKnown() && index >= first && index <= end.index();
+    }
+
     /** Whether the state has had exactly this version, and all entries since are here. */
     boolean reaches(final Version version) {
         final List<Segment> needed = segmentsSince(version);

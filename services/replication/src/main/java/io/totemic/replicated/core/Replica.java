@@ -195,7 +195,11 @@ public final class Replica {
 
     /** Whether a round is under way, during which {@link #sickNodes} may still be incomplete. */
     public boolean isAgreeing() {
-        return rounds.phase() == Rounds.Phase.AGREEING;
+        return rounds.phase().isAgreeing();
+    }
+
+    Phase phase() {
+        return rounds.phase();
     }
 
     // Deadlines.
@@ -317,7 +321,7 @@ public final class Replica {
     }
 
     private void onRequest(final Entry entry, final Effects<ReplicaEffect> out) {
-        if (ring.configuration() != null && !ring.isTransitional() && rounds.phase() == Rounds.Phase.IDLE) {
+        if (ring.configuration() != null && !ring.isTransitional() && !rounds.takesPart()) {
             out.add(entry.refused(rounds.whyIdle()));
         } else if (rounds.isShort()) {
             out.add(entry.refused(ReplicaEffect.Refusal.FORGOTTEN));
@@ -356,7 +360,7 @@ public final class Replica {
         if (ring.isTransitional() || ring.configuration() == null) {
             return;
         }
-        if (rounds.phase() == Rounds.Phase.IDLE) {
+        if (rounds.phase() == Phase.IDLE) {
             outbox.refuseWaiting(rounds.whyIdle(), out);
         } else if (rounds.isShort()) {
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);

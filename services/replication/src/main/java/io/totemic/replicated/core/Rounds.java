@@ -17,22 +17,11 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
 import java.util.List;
 
-/** The rounds in which replicas agree on a state, and the entries that follow from there; see {@link Replica}. */
+/**
+ * The rounds in which replicas agree on a state; see {@link Replica}. {@link RoundInput} has the table of the phases,
+ * {@link Agreement} decides, and {@link History} applies the entries that follow.
+ */
 final class Rounds {
-
-    /** How far the members have got on the current ring. */
-    enum Phase {
-        /** The ring is not quorate, there is none yet, or this replica stands aside. */
-        IDLE,
-        /** The members report which state they have. */
-        AGREEING,
-        /** All have reported, but their states are not enough to continue. */
-        NOT_ENOUGH,
-        /** A state has been chosen, but too few members have it. */
-        TRANSFERRING,
-        /** The chosen state is in force. This replica may still lack it. */
-        IN_FORCE
-    }
 
     private final GroupMember self;
     private final ReplicaSettings settings;
@@ -44,31 +33,29 @@ final class Rounds {
     private final Durability durability;
     private final Custody custody;
     private final Following following;
+    private final History history;
     private final HeldBack held = new HeldBack();
 
-    private Version version;
     private Phase phase = Phase.IDLE;
     private List<GroupMember> groupMembers = List.of();
 
     /** Those of the group that do not stand aside. */
     private List<GroupMember> members = List.of();
 
+    /** Null until a round is opened. */
     private Agreement agreement;
+
+    // Of the last decision.
     private Position decidedAt;
     private NodeSet nodesInForce = NodeSet.EMPTY;
-    private RingId ringWithGap;
-    private boolean hasChosenState;
-    private boolean hasAskedAgain;
 
-    /** Whether the chosen state is only passed on, because too few members would have the next command. */
-    private boolean hasTooFewCopies;
+    private RingId ringWithGap;
 
     private int mostNodes;
     private long storedLife;
     private long changes;
     private long opened;
     private long progress;
-    private boolean lacksOnlyARing;
 
     Rounds(
             final GroupMember self,
@@ -89,15 +76,16 @@ final class Rounds {
         following = new Following(settings);
         storedLife = past.life();
         final Recovered recovered = past.recovered();
-        version = recovered != null && recovered.version().isKnown()
+        final Version version = recovered != null && recovered.version().isKnown()
                 ? recovered.version()
                 : Version.forgotten(storedLife, past.ringSeq());
+        history = new History(self, version, ring, catchUp);
         custody = new Custody(version.isKnown() ? recovered.set() : ReplicaSet.of(past.cluster()));
         durability = new Durability(self.node(), recovered);
     }
 
     Version version() {
-        return version;
+        return history.version();
     }
 
     Following following() {
@@ -112,6 +100,11 @@ final class Rounds {
         return phase;
     }
 
+    private void enter(final RoundInput input, final Phase next) {
+        Invariants.check(input.leads(phase, next), "input %s cannot lead a replica from %s to %s", input, phase, next);
+        phase = next;
+    }
+
     /** Null between rounds. */
     Agreement agreement() {
         return agreement;
@@ -119,7 +112,7 @@ final class Rounds {
 
     /** Whether all have reported, and commands are refused until more replicas come. */
     boolean isShort() {
-        return phase == Phase.NOT_ENOUGH || hasTooFewCopies;
+        return phase.isUndecided() || (phase.hasChosen() && agreement.hasTooFewCopies());
     }
 
     ReplicaSet replicaSet() {
@@ -128,7 +121,7 @@ final class Rounds {
 
     /** Whether no state is lost or endangered if this replica leaves now. */
     boolean isDispensable() {
-        final boolean hasNothing = !version.isKnown()
+        final boolean hasNothing = !version().isKnown()
                 || durability.isOnDisks()
                 || (phase == Phase.IDLE && settings.policy().mayBeLost());
         final boolean haveOthersAll = isServed() && !catchUp.isTransferring() && !ring.isTransitional();
@@ -145,7 +138,7 @@ final class Rounds {
 
     private boolean hasDataOfStrangeCluster(final AgreedRoster roster) {
         return custody.isStrangeTo(roster)
-                && version.isKnown()
+                && version().isKnown()
                 && !settings.policy().mayBeLost();
     }
 
@@ -163,7 +156,7 @@ final class Rounds {
     }
 
     boolean isServed() {
-        return phase == Phase.IN_FORCE && hasChosenState;
+        return phase == Phase.IN_FORCE;
     }
 
     /** A leased read relies on its node having received every write that was answered. */
@@ -186,7 +179,7 @@ final class Rounds {
 
     /** Puts the requests of this replica back into the outbox that were delivered, and that nobody will apply. */
     void takeBackHeld() {
-        if (phase == Phase.AGREEING && isOrdered()) {
+        if (phase.isAgreeing() && isOrdered()) {
             outbox.putBack(held.drainKeeping(self));
         }
     }
@@ -201,7 +194,7 @@ final class Rounds {
             }
             custody.onConfiguration(next);
         } else if (isServed() && !ring.isTransitional()) {
-            catchUp.onRingEnded(version, out);
+            catchUp.onRingEnded(version(), out);
         }
         ring.onConfiguration(next);
         if (next.isRegular() || !changed.joined().isEmpty() || !changed.left().isEmpty()) {
@@ -219,18 +212,21 @@ final class Rounds {
     void onAside(final Effects<ReplicaEffect> out) {
         custody.onOutdated();
         durability.onAside();
+        history.onAside();
         if (settings.policy().mayBeLost() && !durability.isDurable()) {
             // The others may begin a new life on this ring, and versions would not show that this state is older.
-            catchUp.forget(out);
-            version = Version.UNKNOWN;
+            history.forget(out);
         }
     }
 
     /** The membership has changed: nothing is applied until all members have reported which state they have. */
     private void startOver(final List<GroupMember> newMembers, final Effects<ReplicaEffect> out) {
+        if (phase == Phase.DISOWNED) {
+            return;
+        }
         members = newMembers;
         departures.retain(newMembers);
-        if (phase == Phase.IN_FORCE) {
+        if (phase.isInForceSomewhere()) {
             // Members that had the state have already applied the commands that are held here.
             giveUpHeld(out);
         } else {
@@ -238,7 +234,7 @@ final class Rounds {
             // senders send them again.
             outbox.putBack(held.drainKeeping(self));
         }
-        phase = ring.isQuorate() && !attendance.isAside(self) ? Phase.AGREEING : Phase.IDLE;
+        enter(RoundInput.MEMBERS, ring.isQuorate() && !attendance.isAside(self) ? Phase.OPENING : Phase.IDLE);
         forgetRound(out);
         outbox.forgetRounds();
         changes++;
@@ -250,10 +246,6 @@ final class Rounds {
         durability.onRoundOver(out);
         agreement = null;
         catchUp.endTransfer(out);
-        hasChosenState = false;
-        hasAskedAgain = false;
-        hasTooFewCopies = false;
-        lacksOnlyARing = false;
     }
 
     private void giveUpHeld(final Effects<ReplicaEffect> out) {
@@ -303,6 +295,7 @@ final class Rounds {
             }
         } else if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
+            confirmInMemory();
         } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
             durability.onStored(sender.node(), stored.index());
             confirm(out);
@@ -328,24 +321,28 @@ final class Rounds {
 
     private void onEntry(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
         catchUp.onRequest(entry);
-        if (phase == Phase.IN_FORCE && hasChosenState) {
-            apply(sender, entry, out);
-        } else if (phase != Phase.IDLE) {
+        if (phase == Phase.IN_FORCE) {
+            history.apply(sender, entry, out);
+        } else if (takesPart() && !(phase.isUndecided() && isOrdered())) {
             hold(sender, entry);
         } else if (sender.equals(self)) {
-            out.add(entry.refused(whyIdle()));
+            out.add(entry.refused(takesPart() ? ReplicaEffect.Refusal.FORGOTTEN : whyIdle()));
         }
     }
 
-    /** Why requests are refused in {@link Phase#IDLE}. */
+    boolean takesPart() {
+        return phase != Phase.IDLE && phase != Phase.DISOWNED;
+    }
+
+    /** Why requests are refused while this replica takes no part. */
     ReplicaEffect.Refusal whyIdle() {
         return ring.isQuorate() ? ReplicaEffect.Refusal.ASIDE : ring.notQuorate();
     }
 
     private void hold(final GroupMember sender, final Entry entry) {
         held.add(sender, entry);
-        if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.IN_FORCE && !hasAskedAgain) {
-            hasAskedAgain = true;
+        if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.BEHIND) {
+            enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
             open();
         }
     }
@@ -360,36 +357,22 @@ final class Rounds {
 
     /** Writers of an older build would not slow down for this, and outrun each new transfer too. */
     void onShortOfMemory() {
-        if (phase == Phase.IN_FORCE && !hasAskedAgain && ring.has(Capability.PACED_TRANSFERS)) {
-            hasAskedAgain = true;
+        if (phase == Phase.BEHIND && ring.has(Capability.PACED_TRANSFERS)) {
+            enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
             outbox.add(new ReplicaMessage.Outrun(agreement.round(), held.bytes()));
             open();
         }
     }
 
-    private void apply(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
-        final boolean isOwn = sender.equals(self);
-        if (!entry.isRead()) {
-            version = version.after(sender, entry.request());
-            final LogEntry.Executed executed = new LogEntry.Executed(version, sender, entry.command());
-            catchUp.onApplied(executed);
-            out.add(new StateEffect.Apply(executed, isOwn ? entry.request() : 0, !ring.isTransitional()));
-        } else if (isOwn && ring.isTransitional()) {
-            out.add(entry.refused(ReplicaEffect.Refusal.RING_CHANGED));
-        } else if (isOwn) {
-            out.add(new StateEffect.Read(entry.request()));
-        }
-    }
-
     private void onOpen(final Round round, final AgreedRoster told, final Effects<ReplicaEffect> out) {
         // The roster of an earlier ring may even be that of another cluster.
-        if (phase == Phase.IDLE || (hasRosters() && round.ringSeq() != ring.id().seq())) {
+        if (!takesPart() || (hasRosters() && round.ringSeq() != ring.id().seq())) {
             return;
         }
-        if (phase == Phase.IN_FORCE) {
+        if (phase.isInForceSomewhere()) {
             giveUpHeld(out);
         }
-        phase = Phase.AGREEING;
+        enter(RoundInput.OPEN, Phase.REPORTING);
         forgetRound(out);
         final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
         agreement = new Agreement(
@@ -416,10 +399,10 @@ final class Rounds {
         if (!isCurrent(round)) {
             return;
         }
-        final boolean isWitnessed = version.isKnown() && custody.isWitnessed();
+        final boolean isWitnessed = version().isKnown() && custody.isWitnessed();
         outbox.add(new ReplicaMessage.Tell(
                 round,
-                version,
+                version(),
                 isWitnessed,
                 settings.newLife(),
                 following.reported(durability.provenance(storedLife != 0, attendance.isSupported()), ring),
@@ -433,31 +416,43 @@ final class Rounds {
     private boolean fitsInto(final AgreedRoster roster, final Effects<ReplicaEffect> out) {
         if (hasDataOfStrangeCluster(roster)) {
             if (roster.isSettled()) {
-                disown(Misfit.FOREIGN, out);
+                disown(RoundInput.OPEN, Misfit.FOREIGN, out);
             }
             return false;
         }
         if (custody.isStrangeTo(roster) && roster.isSettled()) {
-            catchUp.forget(out);
-            version = Version.UNKNOWN;
+            history.forget(out);
             storedLife = 0;
             custody.forget();
         }
+        final Version version = version();
         if (version.isKnown() && RingId.isYounger(version.epoch(), ring.id().seq())) {
             // The next start of the node continues above that.
             out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
-            disown(Misfit.AHEAD, out);
+            disown(RoundInput.OPEN, Misfit.AHEAD, out);
             return false;
         }
         return true;
     }
 
-    private void disown(final Misfit misfit, final Effects<ReplicaEffect> out) {
+    private void disown(final RoundInput input, final Misfit misfit, final Effects<ReplicaEffect> out) {
+        enter(input, Phase.DISOWNED);
         out.add(new ReplicaEffect.Disown(misfit, agreement.roster().cluster()));
+    }
+
+    /** What a replica in memory applies in a regular configuration has reached enough others. */
+    private void confirmInMemory() {
+        if (isServed() && !durability.isDurable() && !ring.isTransitional()) {
+            history.confirm(version().index());
+        }
     }
 
     private void confirm(final Effects<ReplicaEffect> out) {
         durability.confirm(out);
+        if (isServed() && durability.confirmedIndex() > 0) {
+            history.confirm(durability.confirmedIndex());
+        }
+        confirmInMemory();
         // In memory, all members have the messages of a round that is decided in a regular configuration.
         final boolean isKnownToEnough = durability.isDurable() ? durability.isReady() : !ring.isTransitional();
         if (isServed() && isKnownToEnough && custody.completeChange()) {
@@ -470,86 +465,100 @@ final class Rounds {
             final ReplicaMessage.Tell tell,
             final Position position,
             final Effects<ReplicaEffect> out) {
-        if (phase != Phase.AGREEING || !isCurrent(tell.round())) {
+        if (phase != Phase.REPORTING || !isCurrent(tell.round())) {
             // Sent before the membership changed.
             return;
         }
         agreement.onTold(sender, tell);
         if (agreement.isComplete()) {
             following.onReports(agreement);
-            decide(position, out);
+            decide(RoundInput.LAST_REPORT, position, out);
         }
     }
 
     private void onBegin(final ReplicaMessage.Begin begin, final Position position, final Effects<ReplicaEffect> out) {
-        if (phase == Phase.NOT_ENOUGH && canWitness() && isCurrent(begin.round())) {
+        if (phase.isUndecided() && canWitness() && isCurrent(begin.round())) {
             agreement.onAskedToBegin();
-            decide(position, out);
-        } else if (isCurrent(begin.round())) {
-            hasTooFewCopies = false;
+            decide(RoundInput.BEGIN, position, out);
+        } else if (phase.hasChosen() && isCurrent(begin.round())) {
+            // The operator accepts that too few members have a copy.
+            agreement.onAskedToBegin();
         }
     }
 
-    private void decide(final Position position, final Effects<ReplicaEffect> out) {
+    private void decide(final RoundInput input, final Position position, final Effects<ReplicaEffect> out) {
         progress++;
-        lacksOnlyARing = !agreement.isEnough() && agreement.isEnoughOnNextRing();
         agreement.passOver(attendance.slowSources());
+        if (isOrdered()) {
+            // Earlier requests of their senders may have been lost with the last round.
+            outbox.putBack(held.drainKeeping(self));
+        }
         if (!agreement.isEnough()) {
-            phase = Phase.NOT_ENOUGH;
+            enter(input, agreement.isEnoughOnNextRing() ? Phase.LACKING_RING : Phase.NOT_ENOUGH);
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
             return;
         }
         if (agreement.hasUnrelatedState(self)) {
-            disown(Misfit.UNRELATED, out);
+            disown(input, Misfit.UNRELATED, out);
             return;
         }
+        DecisionCheck.run(agreement, self, history, catchUp.tail());
         if (agreement.isDisregarded(self)) {
             out.add(new StateEffect.KeepFile());
         }
         decidedAt = position;
         nodesInForce = agreement.nodesWithState();
-        if (isOrdered()) {
-            // Earlier requests of their senders may have been lost with the last round.
-            outbox.putBack(held.drainKeeping(self));
-        }
-        hasTooFewCopies = agreement.hasTooFewCopies();
-        if (hasTooFewCopies) {
+
+        if (agreement.hasTooFewCopies()) {
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
         }
         if (agreement.isNewLife() || agreement.isRestore()) {
             out.add(new ReplicaEffect.BeginLife(agreement.shortage()));
         }
         if (agreement.isFromNothing()) {
-            if (version.isKnown()) {
-                catchUp.forget(out);
-            }
-            version = Version.UNKNOWN;
-            hasChosenState = true;
-            goOn(out);
-            return;
+            beginFromNothing(input, out);
+        } else {
+            continueFromChosen(input, out);
         }
-        version = agreement.versionOf(self, version);
-        hasChosenState = version.equals(agreement.chosen());
+    }
+
+    private void beginFromNothing(final RoundInput input, final Effects<ReplicaEffect> out) {
+        if (version().isKnown()) {
+            history.forget(out);
+        }
+        history.continueFrom(Version.UNKNOWN);
+        goOn(input, out);
+    }
+
+    private void continueFromChosen(final RoundInput input, final Effects<ReplicaEffect> out) {
+        history.continueFrom(agreement.versionOf(self, version()));
+        final boolean hasChosenState = version().equals(agreement.chosen());
         if (!agreement.isHeldByAll()) {
             catchUp.begin(agreement, !hasChosenState, out);
         }
-        if (agreement.isHeldByAll() || agreement.isHeldByMajority()) {
-            goOn(out);
+        if (!agreement.isHeldByAll() && !agreement.isHeldByMajority()) {
+            enter(input, hasChosenState ? Phase.SHARING : Phase.RECEIVING);
+        } else if (hasChosenState) {
+            goOn(input, out);
         } else {
-            phase = Phase.TRANSFERRING;
+            enter(input, Phase.BEHIND);
+            // The state of this replica is outdated from here on.
+            custody.onOutdated();
         }
     }
 
     private void onTransferred(final boolean isTail, final ByteSource content, final Effects<ReplicaEffect> out) {
-        if (hasChosenState) {
-            if (phase == Phase.TRANSFERRING) {
-                goOn(out);
-            }
+        if (phase == Phase.IN_FORCE) {
+            // The chunks were for other members.
+            return;
+        }
+        if (phase == Phase.SHARING) {
+            goOn(RoundInput.STATE_COMPLETE, out);
         } else if (!isTail) {
             catchUp.install(content, agreement.chosen(), out);
             onCaughtUp(out);
-        } else if (!catchUp.replay(content, agreement.chosen(), out)) {
-            Invariants.check(askForSnapshot(), "the entries from %s do not follow %s", agreement.source(), version);
+        } else if (!catchUp.replay(content, agreement.chosen(), out) && !askForSnapshot()) {
+            throw new IllegalStateException("the entries from " + agreement.source() + " do not follow " + version());
         }
     }
 
@@ -557,51 +566,35 @@ final class Rounds {
         if (ring.has(Capability.STOP_AT_GAPS)) {
             outbox.add(new ReplicaMessage.CaughtUp(agreement.round()));
         }
-        version = agreement.chosen();
-        hasChosenState = true;
-        goOn(out);
+        history.continueFrom(agreement.chosen());
+        goOn(RoundInput.STATE_COMPLETE, out);
     }
 
     /** Opens a round that sends a snapshot; false if the others already rely on the memory of this replica. */
     boolean askForSnapshot() {
-        if (phase == Phase.TRANSFERRING && agreement.durableReplicas() == 0) {
+        if (phase == Phase.RECEIVING && agreement.durableReplicas() == 0) {
             return false;
         }
-        phase = Phase.IN_FORCE;
+        enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
         custody.onOutdated();
         catchUp.onReplayFailed();
         open();
         return true;
     }
 
-    /**
-     * The chosen state is in force. A replica that has it continues from it; one that lacks it does so when it has
-     * received it.
-     */
-    private void goOn(final Effects<ReplicaEffect> out) {
-        phase = Phase.IN_FORCE;
-        if (!hasChosenState) {
-            // The state of this replica is outdated from here on.
-            custody.onOutdated();
-            return;
-        }
+    /** The chosen state is in force, and this replica continues from it. */
+    private void goOn(final RoundInput input, final Effects<ReplicaEffect> out) {
+        enter(input, Phase.IN_FORCE);
         custody.onInForce(agreement, ring.configuration());
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
-        final Version begun = agreement.isNewLife() || agreement.isAdoption()
-                ? agreement.newLifeOf(version, decidedAt)
-                : version.inForceOn(ring.id().seq());
-        // The round is an entry itself, so that states of two rings never have the same version.
-        version = begun.after(agreement.round().opener(), agreement.round().number());
-        final LogEntry.Agreed agreed = new LogEntry.Agreed(version, agreement.durableReplicas(), agreement.stayed());
-        catchUp.onApplied(agreed);
-        out.add(new StateEffect.Retain(agreed));
+        history.applyRound(agreement, decidedAt, out);
         out.add(new StateEffect.Relabel(custody.set()));
-        durability.onInForce(version, agreement.durableReplicas(), custody.set());
+        durability.onInForce(version(), agreement.durableReplicas(), custody.set());
         if (!durability.isDurable() && settings.policy().storesLife()) {
-            out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
+            out.add(new ReplicaEffect.StoreLife(version().life(), version().epoch()));
         }
-        held.drain((sender, entry) -> apply(sender, entry, out));
+        held.drain((sender, entry) -> history.apply(sender, entry, out));
         confirm(out);
         if (departures.isDeparting()) {
             // Members that have just joined have not received the announcement.
@@ -632,23 +625,23 @@ final class Rounds {
     }
 
     boolean lacksOnlyARing() {
-        return lacksOnlyARing && !ring.isTransitional();
+        return phase == Phase.LACKING_RING && !ring.isTransitional();
     }
 
     boolean isAwaitingDisks() {
-        return durability.isUnconfirmed(version) && !ring.isTransitional();
+        return durability.isUnconfirmed(version()) && !ring.isTransitional();
     }
 
     boolean isAwaitingMembers() {
-        return (phase == Phase.AGREEING || catchUp.isTransferring()) && !ring.isTransitional();
+        return (phase.isAgreeing() || catchUp.isTransferring()) && !ring.isTransitional();
     }
 
     /** Those that owe a report or a chunk, or the member that has to open the round. */
     List<GroupMember> awaitedMembers() {
-        if (phase != Phase.AGREEING) {
+        if (!phase.isAgreeing()) {
             return List.of(agreement.source());
         }
-        return agreement == null ? members.stream().limit(1).toList() : agreement.silent();
+        return phase == Phase.OPENING ? members.stream().limit(1).toList() : agreement.silent();
     }
 
     List<GroupMember> otherMembers() {
@@ -661,7 +654,7 @@ final class Rounds {
         if (awaited.contains(self)) {
             return false;
         }
-        return settings.policy().mayBeLost() || (version.isKnown() && 2 * rest > mostReplicas());
+        return settings.policy().mayBeLost() || (version().isKnown() && 2 * rest > mostReplicas());
     }
 
     /** Opens a round in which another member sends the state, if this one is sending it and there is another. */
@@ -682,7 +675,7 @@ final class Rounds {
             return Standing.FORGOTTEN;
         }
         final boolean isLifeStored =
-                storedLife == version.life() || !settings.policy().storesLife();
+                storedLife == version().life() || !settings.policy().storesLife();
         return isServed() && isLifeStored && durability.isReady() && !catchUp.isDecoding()
                 ? Standing.SERVING
                 : Standing.CATCHING_UP;

@@ -36,8 +36,10 @@ public sealed interface StateEffect extends ReplicaEffect {
      *
      * <p>If the entry names a number of replicas, the state is durable: store this entry and the following ones, call
      * {@link Replica#onStored}, and show clients nothing of them before {@link Confirm}.
+     *
+     * @param base the version of the state from which the round continues
      */
-    record Retain(LogEntry.Agreed entry) implements StateEffect {
+    record Retain(Version base, LogEntry.Agreed entry) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
             handler.retain(this);
@@ -103,8 +105,15 @@ public sealed interface StateEffect extends ReplicaEffect {
     /**
      * Apply these entries to the state or to the checkpoint, all or none. The next input must be
      * {@link Replica#onReplayed} or {@link Replica#onReplayFailed}.
+     *
+     * @param base the version that the first entry follows
      */
-    record Replay(boolean isFromCheckpoint, List<LogEntry> entries) implements StateEffect {
+    record Replay(boolean isFromCheckpoint, Version base, List<LogEntry> entries) implements StateEffect {
+        /** The version after the last entry. */
+        public Version end() {
+            return entries.isEmpty() ? base : entries.get(entries.size() - 1).version();
+        }
+
         @Override
         public void applyTo(final StateHandler handler) {
             handler.replay(this);
@@ -136,7 +145,7 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** Replace the state by this encoded one, then call {@link Replica#onInstalled}. */
-    record InstallSnapshot(ByteSource snapshot) implements StateEffect {
+    record InstallSnapshot(Version version, ByteSource snapshot) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
             handler.installSnapshot(this);

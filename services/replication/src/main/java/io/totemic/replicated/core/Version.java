@@ -96,6 +96,18 @@ public record Version(long life, long epoch, long index, long lineage) implement
                 : 0;
     }
 
+    /** Whether both versions stand for the same state. Each restore of one backup gives that state another version. */
+    public boolean isSameState(final Version other) {
+        return equals(other)
+                || (!isKnown() && !other.isKnown())
+                || (backupMs() != 0 && Restores.isSameBackup(this, other));
+    }
+
+    /** Whether this can be the version after one more command. */
+    public boolean isCommandAfter(final Version before) {
+        return life == before.life && epoch == before.epoch && index == before.index + 1;
+    }
+
     /** The same state, in force on that ring. */
     Version inForceOn(final long ringSeq) {
         return new Version(life, ringSeq, index, lineage);

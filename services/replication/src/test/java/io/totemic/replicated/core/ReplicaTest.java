@@ -477,6 +477,19 @@ final class ReplicaTest {
     }
 
     @Test
+    void shouldRefuseCommandThatWasHeldWhenTheRoundFindsTooFewStates() {
+        begin();
+        group.on(1).execute("a");
+        group.ring(1);
+        group.restart(2);
+
+        group.ring(1, 2);
+        group.deliverAll(1, 2);
+
+        assertThat(group.on(1).answers).containsExactly("1 FORGOTTEN");
+    }
+
+    @Test
     void shouldChooseAlikeWhenTwoSidesGotEquallyFar() {
         begin();
         group.on(1).execute("a");
