@@ -64,6 +64,13 @@ final class MutantsCommand implements Callable<Integer> {
             description = "Root of the source tree; the current directory by default.")
     private Path source;
 
+    @Option(
+            names = "--without-checkers",
+            description =
+                    "Try only the mutants of replication, with its tables and the invariants of the product in place"
+                            + " of the checkers. Exit status 1 if fewer than half are found.")
+    private boolean isWithoutCheckers;
+
     @Option(names = "--markdown", description = "Print a table at the end.")
     private boolean isMarkdown;
 
@@ -88,8 +95,9 @@ final class MutantsCommand implements Callable<Integer> {
         try {
             final List<Future<MutantOutcome>> tried = new ArrayList<>();
             for (final Mutant mutant : Mutant.allOf(source)) {
-                if (only.isEmpty() || only.contains(mutant.name())) {
-                    tried.add(executor.submit(() -> runner.run(mutant)));
+                if (isSelected(mutant)) {
+                    tried.add(executor.submit(
+                            () -> isWithoutCheckers ? runner.runWithoutCheckers(mutant) : runner.run(mutant)));
                 }
             }
             for (final Future<MutantOutcome> each : tried) {
@@ -111,6 +119,13 @@ final class MutantsCommand implements Callable<Integer> {
         }
         final long survivors =
                 outcomes.stream().filter(MutantOutcome::hasSurvived).count();
+        if (isWithoutCheckers) {
+            System.out.println(outcomes.size() + " mutants, " + (outcomes.size() - survivors)
+                    + " found without checkers; " + untried + " could not be tried");
+            return 2 * survivors <= outcomes.size() && untried == 0 && !outcomes.isEmpty()
+                    ? ExitStatus.OK
+                    : ExitStatus.FAILED;
+        }
         final long surprises =
                 outcomes.stream().filter(outcome -> !outcome.isAsDeclared()).count();
         System.out.println(outcomes.size() + " mutants, " + survivors + " survived; " + surprises
@@ -123,6 +138,11 @@ final class MutantsCommand implements Callable<Integer> {
             table.writeInto(document);
         }
         return surprises == 0 && untried == 0 && !outcomes.isEmpty() ? ExitStatus.OK : ExitStatus.FAILED;
+    }
+
+    private boolean isSelected(final Mutant mutant) {
+        return (only.isEmpty() || only.contains(mutant.name()))
+                && (!isWithoutCheckers || MutantRunner.isOfReplication(mutant));
     }
 
     private static void print(final MutantOutcome outcome) {

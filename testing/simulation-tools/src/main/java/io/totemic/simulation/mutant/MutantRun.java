@@ -31,6 +31,11 @@ final class MutantRun {
 
     static final String RESULT = "mutant-result";
 
+    /** As the last argument: only the invariants of the product count, and no checker of the simulator. */
+    static final String WITHOUT_CHECKERS = "without-checkers";
+
+    private static final String INVARIANT = "Invariant: ";
+
     private static final String DRAWN = ", drawn";
 
     /** No seed takes this long, except in an endless loop. */
@@ -50,16 +55,18 @@ final class MutantRun {
     }
 
     private final LongFunction<Scenario> scenarioOf;
+    private final boolean hasCheckers;
     private final AtomicLong seedBeganNs = new AtomicLong();
     private long seedsRun;
 
-    private MutantRun(final LongFunction<Scenario> scenarioOf) {
+    private MutantRun(final LongFunction<Scenario> scenarioOf, final String[] arguments) {
+        hasCheckers = !arguments[6].equals(WITHOUT_CHECKERS);
         this.scenarioOf = scenarioOf;
     }
 
     /**
      * Arguments: number of nodes, first seed, number of seeds, fault profile, path of the scenario to run instead, kind
-     * of the histories to run instead. The last two may be empty.
+     * of the histories to run instead, {@link #WITHOUT_CHECKERS}. The last three may be empty.
      */
     public static void main(final String[] arguments) throws IOException {
         System.out.println(of(arguments).line());
@@ -76,14 +83,14 @@ final class MutantRun {
                     ? Histories.drawn(kind, OptionalInt.of(nodes))
                     : new Histories(kind, nodes);
             final long from = Long.parseLong(arguments[1]);
-            return new MutantRun(seed -> null).runHistories(histories, from, Integer.parseInt(arguments[2]));
+            return new MutantRun(seed -> null, arguments).runHistories(histories, from, Integer.parseInt(arguments[2]));
         }
         final SimulationOptions options = new SimulationOptions(
                 Integer.parseInt(arguments[0]),
                 SimulationOptions.DEFAULT.durationNs(),
                 FaultProfile.named(arguments[3]));
         final LongFunction<Scenario> scenarioOf = arguments[4].isEmpty() ? options::scenario : read(arguments[4]);
-        return new MutantRun(scenarioOf).run(Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
+        return new MutantRun(scenarioOf, arguments).run(Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
     }
 
     private static LongFunction<Scenario> read(final String path) throws IOException {
@@ -98,7 +105,7 @@ final class MutantRun {
             histories.run(from, seeds, outcome -> {
                 seedBeganNs.set(System.nanoTime());
                 seedsRun++;
-                violations.addAll(outcome.violations());
+                violations.addAll(counted(outcome.violations()));
                 return violations.isEmpty();
             });
         } catch (final OutOfMemoryError e) {
@@ -118,7 +125,7 @@ final class MutantRun {
                 seedBeganNs.set(System.nanoTime());
                 seedsRun++;
                 final SimulationResult result = simulation.run(scenarioOf.apply(seed));
-                violations = result.violations();
+                violations = counted(result.violations());
             }
         } catch (final OutOfMemoryError e) {
             violations = List.of("Memory: " + e.getMessage());
@@ -129,6 +136,15 @@ final class MutantRun {
         }
         watch.interrupt();
         return new Result(seedsRun, violations);
+    }
+
+    private List<String> counted(final List<String> violations) {
+        return hasCheckers
+                ? violations
+                : violations.stream()
+                        .filter(violation -> violation.contains(INVARIANT))
+                        .map(violation -> violation.substring(violation.indexOf(INVARIANT)))
+                        .toList();
     }
 
     private void watch() {

@@ -43,16 +43,50 @@ public final class MutantRunner implements AutoCloseable {
         this.seeds = seeds;
     }
 
+    /** Whether the mistake of this mutant is in replication. */
+    public static boolean isOfReplication(final Mutant mutant) {
+        return mutant.source().startsWith(ReplicationTables.MODULE + "/");
+    }
+
+    /** Tries {@code mutant} with only the tables of replication, and the invariants that the product checks itself. */
+    public MutantOutcome runWithoutCheckers(final Mutant mutant)
+            throws IOException, InterruptedException, MutantException {
+        final long beganNs = System.nanoTime();
+        final Path tables = ReplicationTables.classesIn(root);
+        final Path directory = Files.createTempDirectory("totemic-mutant-");
+        try {
+            new MutantCompiler(root, CLASS_PATH).compile(mutant, directory);
+            final String classPath =
+                    String.join(File.pathSeparator, directory.toString(), tables.toString(), CLASS_PATH);
+            final Optional<String> row = ReplicationTables.firstMismatch(java(directory, classPath));
+            if (row.isPresent()) {
+                return new MutantOutcome(
+                        mutant, List.of("Table"), 0, "Table: " + row.get(), System.nanoTime() - beganNs);
+            }
+            final List<String> arguments = argumentsOf(mutant, MutantRun.WITHOUT_CHECKERS);
+            final Optional<String> warm = warmResultOf(directory, arguments);
+            final MutantOutcome outcome =
+                    outcomeOf(mutant, warm.isPresent() ? warm.get() : resultOf(mutant, directory, arguments), beganNs);
+            // A run that hangs or runs out of memory is noticed by the simulator, and not by the product.
+            return outcome.killers().contains("Invariant")
+                    ? outcome
+                    : new MutantOutcome(mutant, List.of(), outcome.seeds(), "", outcome.tookNs());
+        } finally {
+            delete(directory);
+        }
+    }
+
     /** Tries {@code mutant}. */
     public MutantOutcome run(final Mutant mutant) throws IOException, InterruptedException, MutantException {
         final long beganNs = System.nanoTime();
         final Path directory = Files.createTempDirectory("totemic-mutant-");
         try {
             new MutantCompiler(root, CLASS_PATH).compile(mutant, directory);
-            final Optional<MutantOutcome> warm = warmResultOf(mutant, directory)
+            final List<String> arguments = argumentsOf(mutant, "");
+            final Optional<MutantOutcome> warm = warmResultOf(directory, arguments)
                     .map(line -> outcomeOf(mutant, line, beganNs))
                     .filter(MutantOutcome::isAsDeclared);
-            return warm.isPresent() ? warm.get() : outcomeOf(mutant, resultOf(mutant, directory), beganNs);
+            return warm.isPresent() ? warm.get() : outcomeOf(mutant, resultOf(mutant, directory, arguments), beganNs);
         } finally {
             delete(directory);
         }
@@ -68,13 +102,13 @@ public final class MutantRunner implements AutoCloseable {
                 System.nanoTime() - beganNs);
     }
 
-    private Optional<String> warmResultOf(final Mutant mutant, final Path directory)
+    private Optional<String> warmResultOf(final Path directory, final List<String> arguments)
             throws IOException, InterruptedException {
         final WarmJvm known = idle.poll();
         final WarmJvm jvm =
                 known != null && known.isAlive() ? known : new WarmJvm(java(directory, CLASS_PATH), directory);
         try {
-            return jvm.resultOf(directory, argumentsOf(mutant));
+            return jvm.resultOf(directory, arguments);
         } finally {
             idle.add(jvm);
         }
@@ -95,7 +129,7 @@ public final class MutantRunner implements AutoCloseable {
                 classPath);
     }
 
-    private List<String> argumentsOf(final Mutant mutant) {
+    private List<String> argumentsOf(final Mutant mutant, final String mode) {
         return List.of(
                 mutant.nodes().isEmpty() ? Integer.toString(nodes) : mutant.nodes(),
                 Long.toString(from),
@@ -104,7 +138,8 @@ public final class MutantRunner implements AutoCloseable {
                 mutant.scenario().isEmpty()
                         ? ""
                         : root.resolve(mutant.scenario()).toString(),
-                mutant.history());
+                mutant.history(),
+                mode);
     }
 
     /** Ends the JVMs that wait for the next mutant. */
@@ -113,12 +148,12 @@ public final class MutantRunner implements AutoCloseable {
         idle.forEach(WarmJvm::close);
     }
 
-    private String resultOf(final Mutant mutant, final Path directory)
+    private String resultOf(final Mutant mutant, final Path directory, final List<String> arguments)
             throws IOException, InterruptedException, MutantException {
         final Path output = directory.resolve("output.txt");
         final List<String> command = new ArrayList<>(java(directory, directory + File.pathSeparator + CLASS_PATH));
         command.add(MutantRun.class.getName());
-        command.addAll(argumentsOf(mutant));
+        command.addAll(arguments);
         final Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
