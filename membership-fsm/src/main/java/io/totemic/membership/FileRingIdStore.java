@@ -59,6 +59,11 @@ public final class FileRingIdStore implements RingIdStore {
         return file.read().map(ByteBuffer::getLong).orElseGet(timeOfDayMs::getAsLong);
     }
 
+    @Override
+    public long timeOfDayMs() {
+        return timeOfDayMs.getAsLong();
+    }
+
     /**
      * Writes the file again, so that a node that could never join a ring does not start. Blocks.
      *

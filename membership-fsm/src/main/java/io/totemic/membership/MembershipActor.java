@@ -126,8 +126,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      */
     public record Readmit() implements Command {}
 
-    /** A service needs another ring than this one, with the same members. */
-    public record RenewRing(RingId ringId) implements Command {}
+    /** Another ring than this one is needed, with the same members, and a sequence above {@code leastSeq} unless 0. */
+    public record RenewRing(RingId ringId, long leastSeq) implements Command {}
 
     /** From the token holder: the first token of the ring was accepted. */
     public record FirstTokenSeen(RingId ringId) implements Command {}
@@ -301,7 +301,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                 .onMessage(
                         RenewRing.class,
                         m -> step(
-                                MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects)))
+                                MembershipInput.LEASE_ENDED,
+                                () -> fsm.onRenewalAsked(m.ringId(), m.leastSeq(), time.nowNs(), effects)))
                 .onMessage(Readmit.class, m -> {
                     log.readmitted(fsm.readmit(time.nowNs()));
                     health.check().onReadmit(time.nowNs());

@@ -22,6 +22,9 @@ public interface RingIdStore {
      */
     long load();
 
+    /** The time of day in ms, which is ahead of the sequences of all nodes. Safe from any thread. */
+    long timeOfDayMs();
+
     /**
      * Stores {@code seq}. It is on disk when {@code onDone} is called.
      *

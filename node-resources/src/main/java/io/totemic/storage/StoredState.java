@@ -201,6 +201,11 @@ public record StoredState(
             }
 
             @Override
+            public long timeOfDayMs() {
+                return timeOfDayMs.getAsLong();
+            }
+
+            @Override
             public void persist(final long seq, final Consumer<Throwable> onDone) {
                 file.persist(seq, onDone);
             }

@@ -31,6 +31,7 @@ import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.VoteQuorumActor;
 import io.totemic.quorum.lease.LeaseCommand;
 import io.totemic.quorum.lease.LeaseEnvironment;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
@@ -112,8 +113,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
      */
     public record Readmit() implements Command {}
 
-    /** End this ring, if it is the current one, so that its members form the next. */
-    public record RenewRing(RingId ringId) implements Command {}
+    /** End this ring, if it is the current one, so that its members form the next; above {@code leastSeq} unless 0. */
+    public record RenewRing(RingId ringId, long leastSeq) implements Command {}
 
     /** A service has found one of its own invariants broken, so the node must end. */
     record ServiceBroken(InvariantViolation cause) implements Command {}
@@ -155,6 +156,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             Supplier<Duration> replicaLimit,
             EndedNodes ended,
             QuorumLease lease,
+            RingCalendar calendar,
             Optional<ActorRef<Rekeying.Command>> keys,
             ActorRef<Reloading.Command> reloads) {}
 
@@ -281,7 +283,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 intake::lifeOf,
                 publisher::sendPulse,
                 membership,
-                runtime.probe());
+                runtime.probe(),
+                new RingCalendar(runtime.store()::timeOfDayMs));
         votequorum = spawn(
                 VoteQuorumActor.create(settings.quorum(), runtime.time(), runtime.expectedVotes(), roster, leases),
                 "votequorum");
@@ -338,6 +341,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 () -> this.settings.replicaLimit(),
                 ended,
                 lease.lease(),
+                leases.calendar(),
                 keys.map(KeyService::commands),
                 reload.narrow());
         runtime.callbacks().execute(() -> started.complete(protocolActors));
@@ -517,7 +521,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                     return Behaviors.stopped();
                 })
                 .onMessage(RenewRing.class, m -> {
-                    membership.tell(new MembershipActor.RenewRing(m.ringId()));
+                    membership.tell(new MembershipActor.RenewRing(m.ringId(), m.leastSeq()));
                     return this;
                 })
                 .onMessage(LeaveAnnounced.class, m -> {

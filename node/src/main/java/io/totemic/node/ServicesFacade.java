@@ -14,6 +14,7 @@ import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
@@ -191,8 +192,13 @@ final class ServicesFacade implements NodeServices {
     }
 
     @Override
-    public void renewRing(final RingId ring) {
-        protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring));
+    public void renewRing(final RingId ring, final long leastSeq) {
+        protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring, leastSeq));
+    }
+
+    @Override
+    public RingCalendar calendar() {
+        return protocolActors.getNow(null).calendar();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
@@ -101,8 +102,15 @@ public interface NodeServices {
     /** Lets banned nodes return, because a replica cannot decide without them. */
     void readmit();
 
-    /** Ends this ring, because a replica cannot continue on it but could on the next one. */
-    void renewRing(RingId ring);
+    /**
+     * Ends this ring, because a replica cannot continue on it but could on the next one.
+     *
+     * @param leastSeq the next ring gets a greater sequence than this; 0 if any will do
+     */
+    void renewRing(RingId ring, long leastSeq);
+
+    /** Says how young a ring must be for replicas. Known when the node has started. */
+    RingCalendar calendar();
 
     /** Ends the node, because a service has found one of its own invariants broken. */
     void failStop(InvariantViolation cause);

@@ -56,6 +56,8 @@ public enum RareBranch {
     FAILURE_TO_RECEIVE_IN_RECOVERY,
 
     // Ordering
+    /** A ring has used half of its seqs. */
+    RING_USED_UP,
 
     /** Frames were numbered for a ring whose formation has failed since. */
     FRAMES_OF_A_FAILED_ATTEMPT,
@@ -128,6 +130,32 @@ public enum RareBranch {
     LONG_MESSAGE_TORN,
 
     // Replication
+    /** A new life gives new numbers to entries that may never have been confirmed. */
+    LIFE_RENUMBERS_ENTRIES,
+    /** A ring has quorum without a majority, and absent nodes may have had a later one. */
+    ROUND_AWAITS_YOUNGER_RING,
+    /** A recovery is forced on a ring that is quorate but not primary. */
+    RECOVERY_AWAITS_YOUNGER_RING,
+    /** The states of a round count only on the next ring. */
+    ROUND_WAITS_FOR_NEXT_RING,
+    /** The first member opens a round again, because another member has opened one with an older roster. */
+    ROUND_REOPENED_FOR_ROSTER,
+    /** A round finds too few states while commands are held back. */
+    ROUND_REFUSES_HELD_COMMAND,
+    /** A source that is slow to encode lets another member send the state. */
+    ROUND_PASSES_TRANSFER_ON,
+    /** Witnesses prove a state to be the latest, but too few members would have the next command. */
+    ROUND_HAS_TOO_FEW_COPIES,
+    /** A state comes into force in a transitional configuration. */
+    ROUND_IN_FORCE_AS_RING_ENDS,
+    /** A replica gives up a transfer, because it has no room for more commands or cannot apply the entries. */
+    REPLICA_OUTRUN_BY_COMMANDS,
+    /** A replica takes back its last commands before it replays what it has missed. */
+    REPLICA_STEPS_BACK,
+    /** A command of this replica is delivered after a missing frame. */
+    REPLICA_STOPS_AT_GAP,
+    /** The members continue without a file that is readable. */
+    FILE_LOSES_ITS_SAY,
 
     // Maps
 

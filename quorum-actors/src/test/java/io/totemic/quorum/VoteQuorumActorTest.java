@@ -28,6 +28,7 @@ import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.quorum.lease.LeaseEnvironment;
 import io.totemic.quorum.lease.PromiseStore;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.quorum.lease.core.LeaseSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
@@ -87,7 +88,8 @@ class VoteQuorumActorTest {
                     node -> 1,
                     (node, pulse) -> {},
                     TestInbox.<MembershipActor.Command>create().getRef(),
-                    RingProbe.NONE)));
+                    RingProbe.NONE,
+                    new RingCalendar(() -> 0))));
 
     private static final class StoredPromise implements PromiseStore {
         @Override

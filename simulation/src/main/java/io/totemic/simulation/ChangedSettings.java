@@ -15,13 +15,22 @@ final class ChangedSettings {
 
     private ChangedSettings() {}
 
-    /** Sequence numbers begin behind this one. */
+    /** Sequence numbers begin behind this one, and a ring ends before they wrap. */
     static NodeSettings beginningBehind(final NodeSettings node, final int initialSeq) {
+        return numbered(node, initialSeq, false);
+    }
+
+    /** Sequence numbers begin behind this one, and wrap. */
+    static NodeSettings wrappingBehind(final NodeSettings node, final int initialSeq) {
+        return numbered(node, initialSeq, initialSeq != 0);
+    }
+
+    private static NodeSettings numbered(final NodeSettings node, final int initialSeq, final boolean mayWrap) {
         final TotemSettings totem = node.totem();
         return copy(
                 node,
                 node.membership(),
-                new TotemSettings(totem.self(), totem.timers(), totem.flow(), totem.loss(), initialSeq),
+                new TotemSettings(totem.self(), totem.timers(), totem.flow(), totem.loss(), initialSeq, mayWrap),
                 node.quorum());
     }
 

@@ -180,6 +180,7 @@ final class NodeActors {
                 protocolActors.replicaLimit(),
                 protocolActors.ended(),
                 protocolActors.lease(),
+                protocolActors.calendar(),
                 protocolActors.keys(),
                 protocolActors.reloads());
     }

@@ -118,7 +118,7 @@ final class SimulatedConfig {
         return config.nodeList().nodeIds().stream()
                 .map(node -> NodeSettings.of(config, node, SimulatedNode.MAX_FRAME_BYTES))
                 .map(settings ->
-                        ChangedSettings.beginningBehind(settings, initialSeq).with(groups))
+                        ChangedSettings.wrappingBehind(settings, initialSeq).with(groups))
                 .toList();
     }
 

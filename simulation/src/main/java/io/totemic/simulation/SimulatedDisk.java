@@ -268,6 +268,11 @@ final class SimulatedDisk {
         }
 
         @Override
+        public long timeOfDayMs() {
+            return scheduling.nowNs() / SimulatedHost.NS_PER_MS_OF_DAY;
+        }
+
+        @Override
         public void persist(final long seq, final Consumer<Throwable> onDone) {
             scheduling.schedule(tookNs(), () -> {
                 if (!isClosed) {

@@ -33,7 +33,7 @@ public final class SimulatedHost {
     public static final String REPLICAS = "replicas/";
 
     /** A simulated start takes no time, so rings follow each other faster than real ones. The calendar keeps up. */
-    private static final long NS_PER_MS_OF_DAY = 100_000;
+    static final long NS_PER_MS_OF_DAY = 100_000;
 
     private final NodeId node;
     private final SimulatedScheduling scheduling;

@@ -229,6 +229,13 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
     }
 
     @Override
+    public void reportUsedUp(final HolderEffect.ReportUsedUp effect) {
+        TOTEM.info(
+                "Ring {} has used half of the numbers for its frames, so its members form a new ring", effect.ringId());
+        membership.tell(new MembershipActor.RenewRing(effect.ringId(), 0));
+    }
+
+    @Override
     public void reportTokenLost(final HolderEffect.ReportTokenLost effect) {
         membership.tell(new MembershipActor.TokenLost(effect.ringId()));
     }

@@ -140,14 +140,19 @@ final class Restoration {
                 StateLock.tryAcquire(folder.directory(), folder.node()).orElseThrow(() -> running(folder));
         try (lock) {
             requireNew(folder);
-            final CheckedFile file = FileRingIdStore.fileOf(StateFiles.in(folder.directory()), folder.node());
-            // Without this file, the node takes the time of its start, which is later than now.
-            if (file.read().map(ByteBuffer::getLong).orElseGet(StateDirectory::timeOfDayMs) < ringSeq) {
-                file.write(content -> content.putLong(ringSeq));
-            }
+            raiseRingSequence(folder, ringSeq);
             Files.move(staging, folder.replicas(), StandardCopyOption.ATOMIC_MOVE);
             new FileDisk(folder.replicas(), Runnable::run).syncDirectory();
             return folder.replicas();
+        }
+    }
+
+    /** The next ring of this node gets a greater sequence. The caller has the lock of the folder. */
+    static void raiseRingSequence(final NodeFolder folder, final long ringSeq) throws IOException {
+        final CheckedFile file = FileRingIdStore.fileOf(StateFiles.in(folder.directory()), folder.node());
+        // Without this file, the node takes the time of its start, which is later than now.
+        if (file.read().map(ByteBuffer::getLong).orElseGet(StateDirectory::timeOfDayMs) < ringSeq) {
+            file.write(content -> content.putLong(ringSeq));
         }
     }
 }

@@ -8,6 +8,7 @@ import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.RosterFile;
 import io.totemic.storage.NodeFolder;
+import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StateLock;
 import io.totemic.storage.StoredState;
 import java.io.IOException;
@@ -52,6 +53,8 @@ final class StateRepair implements AutoCloseable {
             file.adopt();
             out.println("Adopted " + file.label().orElseThrow().group());
         }
+        // The nodes that are lost may have had later rings, and sequences that Corosync began do not follow the clock.
+        Restoration.raiseRingSequence(folder, StateDirectory.timeOfDayMs());
         Files.write(folder.offer(), new byte[0]);
         moveRoster();
     }

@@ -212,7 +212,16 @@ public final class MembershipFsm {
 
     /** This node cannot continue on {@code ring} with the lease that it has. */
     public void onLeaseEnded(final RingId ring, final long nowNs, final Effects<MembershipEffect> out) {
+        onRenewalAsked(ring, 0, nowNs, out);
+    }
+
+    /** Another ring than this one is needed. Unless {@code leastSeq} is 0, its sequence must be above that. */
+    public void onRenewalAsked(
+            final RingId ring, final long leastSeq, final long nowNs, final Effects<MembershipEffect> out) {
         if (formation.isListening() && ring.equals(formation.ringId()) && formation.state() instanceof Operational) {
+            if (leastSeq != 0) {
+                formation.skipTo(leastSeq, out);
+            }
             formation.enterGather(GatherReason.LEASE_ENDED, nowNs, out);
         }
     }

@@ -201,6 +201,15 @@ final class RingFormation {
         return RingId.isYounger(next, ringId.seq()) ? next : ringId.seq() + RING_SEQ_STEP;
     }
 
+    /** Goes on as if an attempt with this sequence had failed, so that JOINs tell the representative to exceed it. */
+    void skipTo(final long seq, final Effects<MembershipEffect> out) {
+        if (RingId.isYounger(seq, ringId.seq())) {
+            ringId = new RingId(self(), seq);
+            highestRingSeq = RingId.youngerSeq(highestRingSeq, seq);
+            reservation.reserve(nextRingSeq(), out);
+        }
+    }
+
     /** Admits a caller that all members hear by now. */
     void admitCaller(final long nowNs, final Effects<MembershipEffect> out) {
         final NodeId caller = connectivity.callerHeardByAll(installedMembers, nowNs);

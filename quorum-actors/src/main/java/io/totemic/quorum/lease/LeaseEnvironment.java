@@ -29,4 +29,5 @@ public record LeaseEnvironment(
         ToLongFunction<NodeId> lifeOf,
         BiConsumer<NodeId, Pulse> pulses,
         ActorRef<MembershipActor.Command> membership,
-        MembershipProbe probe) {}
+        MembershipProbe probe,
+        RingCalendar calendar) {}

@@ -151,6 +151,9 @@ public final class LeaseKeeper {
                 count.countedBy(), term.isFenced(), status.device().votes());
         final boolean isMajorityEnough = isMajorityEnough(count);
         final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
+        if (count.countedBy().hasProvider()) {
+            environment.calendar().onStatus(status, rule.isMajority(status.members()), isPrimary);
+        }
         publish();
         if (isPrimary && term.value().isInForce()) {
             log.begun(

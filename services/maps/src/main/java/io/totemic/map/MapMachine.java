@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** {@link MapState} as a replicated state machine. */
 final class MapMachine
@@ -58,6 +59,23 @@ final class MapMachine
     @Override
     public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
         return state.retain(stayed);
+    }
+
+    @Override
+    public MapState renumbered(final MapState state, final UnaryOperator<Place> places) {
+        return state.renumbered(places);
+    }
+
+    @Override
+    public MapResult renumberedResult(final MapResult result, final UnaryOperator<Place> places) {
+        final UnaryOperator<Stored> entries = stored -> stored == null ? null : stored.renumbered(places);
+        if (result instanceof MapResult.Written written) {
+            return new MapResult.Written(
+                    places.apply(written.version()), written.isFormerKnown(), entries.apply(written.former()));
+        }
+        return result instanceof MapResult.Unmet unmet
+                ? new MapResult.Unmet(unmet.change(), entries.apply(unmet.current()))
+                : result;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.totemic.budget.StateLimit;
 import io.totemic.inspection.Content;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.core.JobTable;
+import io.totemic.queue.core.NewNumbers;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
@@ -23,6 +24,7 @@ import io.totemic.replicated.TimedMachine;
 import io.totemic.replicated.core.Timed;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.UnaryOperator;
 
 /** {@link QueueState} as a replicated state machine. {@code values} decodes jobs for operators. */
 record QueueMachine(StateLimit limit, PayloadCodec<?> values)
@@ -48,6 +50,16 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
         final Transition step = new Transition(state, place);
         step.retain(stayed);
         return step.finish();
+    }
+
+    @Override
+    public QueueState renumbered(final QueueState state, final UnaryOperator<Place> places) {
+        return NewNumbers.of(state, places);
+    }
+
+    @Override
+    public QueueResult renumberedResult(final QueueResult result, final UnaryOperator<Place> places) {
+        return result instanceof QueueResult.Added added ? new QueueResult.Added(places.apply(added.place())) : result;
     }
 
     @Override

@@ -8,8 +8,9 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.budget.Footprint;
 import io.totemic.budget.StateBudget;
 import io.totemic.inspection.Content;
+import java.util.function.UnaryOperator;
 
-/** A state machine that can show its states to operators. */
+/** A state machine that can show its states to operators, and prepare them for a backup or a new life. */
 @InternalApi
 public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
 
@@ -24,6 +25,21 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
     /** The same for any machine. */
     static <S, C, R> S forBackup(final StateMachine<S, C, R> machine, final S state) {
         return machine instanceof InspectableMachine<S, C, R> inspectable ? inspectable.forBackup(state) : state;
+    }
+
+    /**
+     * A new life begins from this state, whose last commands may never have been confirmed. Returns the state with a
+     * new place for whatever callers know by its place.
+     *
+     * @param places gives the new place for an old one, which is the same if its command was confirmed
+     */
+    default S renumbered(final S state, final UnaryOperator<Place> places) {
+        return state;
+    }
+
+    /** The same for a result that is remembered, because its command may be repeated. */
+    default R renumberedResult(final R result, final UnaryOperator<Place> places) {
+        return result;
     }
 
     /** The size of a state. Called after each command. */

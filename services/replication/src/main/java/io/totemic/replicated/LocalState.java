@@ -147,12 +147,16 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
                 machine.apply(state, settings.commands().decode(entry.command()), entry.sender(), place);
         state = applied.state();
         store(entry);
-        clients.onApplied(
-                state,
-                entry.version(),
-                effect.isCertain() ? effect.ownRequest() : 0,
-                applied.result(),
-                entry.command().length);
+        // The others may give the place of an uncertain command to another one. A durable state waits for the disks
+        // anyway.
+        if (effect.isCertain() || clients.isDurable()) {
+            clients.onApplied(
+                    state,
+                    entry.version(),
+                    effect.isCertain() ? effect.ownRequest() : 0,
+                    applied.result(),
+                    entry.command().length);
+        }
         if (!effect.isCertain()) {
             clients.answer(effect.ownRequest(), new Unknown<>(), new Unknown<>());
         }
@@ -185,6 +189,14 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         state = machine.retain(state, entry.stayed(), Place.of(entry.version()));
         store(entry);
         clients.onApplied(state, entry.version(), 0, null, 0);
+    }
+
+    /** No entry of the log says this, so the file begins again with a snapshot. */
+    @Override
+    public void renumber(final StateEffect.Renumber effect) {
+        if (machine instanceof InspectableMachine<S, C, R> inspectable) {
+            replace(inspectable.renumbered(state, place -> place.renumberedBy(effect.renumbering())), version);
+        }
     }
 
     @Override

@@ -4,6 +4,8 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.replicated.core.Mark;
+import io.totemic.replicated.core.Renumbering;
 import io.totemic.replicated.core.Version;
 import java.util.HexFormat;
 
@@ -33,6 +35,11 @@ public record Place(long life, long index) implements Comparable<Place> {
     @Override
     public String toString() {
         return Long.toHexString(life) + "/" + Long.toUnsignedString(index);
+    }
+
+    Place renumberedBy(final Renumbering renumbering) {
+        final Mark next = renumbering.of(new Mark(life, index));
+        return new Place(next.life(), next.index());
     }
 
     /** The place of the last entry of a state with this version. */

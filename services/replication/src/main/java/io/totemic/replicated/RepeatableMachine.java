@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.pcollections.TreePMap;
 
 /**
@@ -105,6 +106,16 @@ final class RepeatableMachine<S, C, R>
     @Override
     public Remembered<S, R> forBackup(final Remembered<S, R> state) {
         return new Remembered<>(InspectableMachine.forBackup(machine, state.state()), state.answered());
+    }
+
+    @Override
+    public Remembered<S, R> renumbered(final Remembered<S, R> state, final UnaryOperator<Place> places) {
+        if (!(machine instanceof InspectableMachine<S, C, R> inspectable)) {
+            return state;
+        }
+        return new Remembered<>(
+                inspectable.renumbered(state.state(), places),
+                state.answered().withEach(result -> inspectable.renumberedResult(result, places)));
     }
 
     @Override

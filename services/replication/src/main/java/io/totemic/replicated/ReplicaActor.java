@@ -81,6 +81,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final ReplicationSettings<S, C> settings;
     private final HandOver<S, C, R> handOver;
     private final Replica core;
+    private final ForcedRecovery recovery;
     private final ReplicaReport report;
     private final AwaitedDaemons<S, C, R> daemons;
     private final Effects<ReplicaEffect> effects = new Effects<>();
@@ -167,6 +168,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         stored.cluster(),
                         loaded == null ? null : loaded.recovered(),
                         tail));
+        recovery = new ForcedRecovery(services, core);
         daemons = new AwaitedDaemons<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
         report = new ReplicaReport(group.name(), core, reasons, resources, daemons);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
@@ -214,6 +216,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         clients.sendReplies();
         watchdog.close();
         lives.close();
+        recovery.end(false);
         user.close();
         snapshots.drop();
         memory.close();
@@ -266,6 +269,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         snapshots.drop();
         memory.close();
         resources.registration().sickNodes(List.of());
+        recovery.end(false);
         admission.end(reason);
         resources.registration().status(false, reason.explanation());
         // Results go first: who observes the end gives up all commands that are open.
@@ -328,6 +332,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof Joined<S, C, R> joined) {
             throw new IllegalStateException("joined group " + joined.group().name() + " twice");
         }
+        recovery.resume(effects);
         if (admission.isInSeries()) {
             core.withdrawWaiting(effects);
         }
@@ -362,7 +367,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void onNode(final ReplicaCommand command) {
         if (command instanceof ReplicaCommand.ForceRecovery begin) {
-            begin.isNeeded().complete(core.onBegin(effects));
+            recovery.onRequest(begin.isNeeded(), effects);
         } else if (command instanceof ReplicaCommand.Export export) {
             admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), machine, memory));
         } else if (command instanceof ReplicaCommand.Depart depart) {
@@ -393,6 +398,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onConfiguration(changed);
         } else if (event instanceof MemberEvent.Delivered delivered) {
             final long absences = core.ownAbsences() + core.otherAbsences();
+            core.onLeastRingSeq(recovery.leastRingSeq());
             core.onDelivered(delivered, effects);
             hasChanged |= absences != core.ownAbsences() + core.otherAbsences();
             if (core.standing() != Standing.SERVING) {
@@ -406,6 +412,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
         hasChanged |= core.ring() == null;
         capabilities = changed.configuration().capabilities();
+        recovery.onRing(changed.configuration());
         core.onShown(clients.version());
         core.onConfiguration(needsPrimary || core.followsLeasedReads() ? gate.pass(changed) : changed, effects);
         reportRing();

@@ -159,7 +159,10 @@ final class ReplicaReport {
     void onNeed(final ReplicaEffect.Need need) {
         if (need == ReplicaEffect.Need.NEW_RING) {
             REPLICA.info("{}: asking for a new ring, on which the replicas that have returned count again", group);
-            resources.services().renewRing(core.ring());
+            resources.services().renewRing(core.ring(), 0);
+        } else if (need == ReplicaEffect.Need.YOUNGER_RING) {
+            REPLICA.info("{}: asking for a new ring, so that tokens and revisions exceed those of absent nodes", group);
+            resources.services().renewRing(core.ring(), core.leastRingSeq());
         } else {
             resources.services().readmit();
         }

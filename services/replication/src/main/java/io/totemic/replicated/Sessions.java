@@ -6,6 +6,8 @@ package io.totemic.replicated;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.pcollections.TreePMap;
 
 /**
@@ -39,6 +41,17 @@ record Sessions<R>(TreePMap<Place, Session<R>> sessions, long commands) {
     /** A copy with one more client. */
     Sessions<R> begin(final Place client) {
         return with(client, Answers.of(TreePMap.empty()));
+    }
+
+    /** A copy in which each answer is replaced. */
+    Sessions<R> withEach(final UnaryOperator<R> change) {
+        final TreeMap<Place, Session<R>> changed = new TreeMap<>();
+        sessions.forEach((client, session) -> {
+            final TreeMap<Long, R> answers = new TreeMap<>(session.answers().toMap());
+            answers.replaceAll((number, answer) -> change.apply(answer));
+            changed.put(client, new Session<>(session.heardAt(), Answers.of(TreePMap.from(answers))));
+        });
+        return new Sessions<>(TreePMap.from(changed), commands);
     }
 
     /** Whether the client is remembered. */

@@ -12,6 +12,7 @@ import io.totemic.node.NodeFacade;
 import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.spi.NodeResources;
 import io.totemic.totem.link.EndedNodes;
 import java.time.Duration;
@@ -139,6 +140,7 @@ final class SupervisedTest {
                         () -> Duration.ofSeconds(1),
                         new EndedNodes(),
                         lease.lease(),
+                        new RingCalendar(() -> 0),
                         Optional.empty(),
                         kit.system().ignoreRef())),
                 new CompletableFuture<>(),

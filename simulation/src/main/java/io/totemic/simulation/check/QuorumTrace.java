@@ -262,6 +262,34 @@ public final class QuorumTrace {
                 .collect(Collectors.toSet());
     }
 
+    /**
+     * The rings of nodes that an operator has given up afterwards. Only the operator's word puts them in an order with
+     * the rings of the survivors.
+     */
+    Set<RingId> ringsOfNodesGivenUp() {
+        final List<Reported> quorate = received.values().stream()
+                .flatMap(List::stream)
+                .filter(Reported::isQuorate)
+                .toList();
+        final List<Reported> ofSurvivors =
+                quorate.stream().filter(each -> hasLoweredVotes(each.status())).toList();
+        return quorate.stream()
+                .filter(each -> ofSurvivors.stream()
+                        .anyMatch(later -> each.atNs() < later.atNs()
+                                && each.status()
+                                        .members()
+                                        .and(later.status().members())
+                                        .isEmpty()))
+                .map(Reported::ringId)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean hasLoweredVotes(final QuorumStatus status) {
+        return !status.modes().contains(QuorumStatus.Mode.LAST_MAN_STANDING)
+                && status.verdict().expectedVotes()
+                        < status.roster().votesOf(status.roster().nodes());
+    }
+
     private static boolean isOfUnlistedNodes(final Reported report, final List<Reported> all) {
         final AgreedRoster roster = report.status().roster();
         if (roster.number() != 1 || roster.isSettled()) {

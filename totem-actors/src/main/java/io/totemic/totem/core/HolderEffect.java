@@ -45,6 +45,8 @@ public sealed interface HolderEffect {
 
         void reportTokenLost(ReportTokenLost effect);
 
+        void reportUsedUp(ReportUsedUp effect);
+
         void reportFailedToReceive(ReportFailedToReceive effect);
 
         void reportRecoveryComplete(ReportRecoveryComplete effect);
@@ -97,6 +99,14 @@ public sealed interface HolderEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.reportFirstToken(this);
+        }
+    }
+
+    /** To the membership protocol: the ring has used half of its seqs, and must be replaced. */
+    record ReportUsedUp(RingId ringId) implements HolderEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.reportUsedUp(this);
         }
     }
 

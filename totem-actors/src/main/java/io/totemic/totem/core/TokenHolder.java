@@ -9,6 +9,7 @@ import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.Forward;
@@ -60,6 +61,9 @@ public final class TokenHolder {
 
         /** This node has asked for the held token, which has not arrived yet. */
         boolean isTokenAskedFor;
+
+        /** This node has reported that the seqs of the ring run out. */
+        boolean isUsedUp;
 
         /** The token that completed recovery; it waits until this node has installed the ring. */
         OrfToken awaitingInstall;
@@ -168,6 +172,14 @@ public final class TokenHolder {
         final long restNs = arrival.token().isReserved() ? ring.sequencing.restNs() : 0;
         final long nextDueNs = nowNs + (ring.isIdle(nowNs) ? holdNs() : restNs);
         stalls.onToken(arrival, settings.loss().repairVisits(), nextDueNs, nowNs);
+        // Positions, and the tokens and revisions that are made of them, must not wrap.
+        if (ring.isSynchronised
+                && !ring.isUsedUp
+                && settings.isUsedUp(arrival.token().seq())) {
+            RareBranch.RING_USED_UP.reach();
+            ring.isUsedUp = true;
+            out.add(new HolderEffect.ReportUsedUp(ring.ringId));
+        }
     }
 
     /** The tracker has seen forwards of this node numbered or confirmed. */

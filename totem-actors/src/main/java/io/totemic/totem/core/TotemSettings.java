@@ -15,8 +15,10 @@ import io.totemic.protocol.NodeId;
  * @param loss when something counts as lost
  * @param initialSeq the frames of each ring are numbered from the seq after this: 0, or another value in tests of the
  *     wrap-around; the same on all nodes
+ * @param mayWrap whether a ring goes on when its seqs run out, as one of older builds does; only for tests
  */
-public record TotemSettings(NodeId self, TokenTimers timers, FlowLimits flow, LossLimits loss, int initialSeq) {
+public record TotemSettings(
+        NodeId self, TokenTimers timers, FlowLimits flow, LossLimits loss, int initialSeq, boolean mayWrap) {
 
     /**
      * A missing frame is requested no sooner than this after it was noticed: when a rotation takes 15 us, the number of
@@ -26,4 +28,20 @@ public record TotemSettings(NodeId self, TokenTimers timers, FlowLimits flow, Lo
 
     /** The token is held no sooner than this after the last message. */
     public static final long IDLE_TIME_NS = 10_000_000L;
+
+    /** For rings that end before their seqs run out. */
+    public TotemSettings(
+            final NodeId self,
+            final TokenTimers timers,
+            final FlowLimits flow,
+            final LossLimits loss,
+            final int initialSeq) {
+        this(self, timers, flow, loss, initialSeq, false);
+    }
+
+    /** Whether a ring with this highest seq has used half of its seqs. The other half is ample time to replace it. */
+    boolean isUsedUp(final int seq) {
+        final long available = (1L << Integer.SIZE) - Integer.toUnsignedLong(initialSeq);
+        return !mayWrap && Integer.toUnsignedLong(seq - initialSeq) >= available / 2;
+    }
 }

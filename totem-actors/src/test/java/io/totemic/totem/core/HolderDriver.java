@@ -281,6 +281,11 @@ final class HolderDriver {
             }
 
             @Override
+            public void reportUsedUp(final HolderEffect.ReportUsedUp effect) {
+                words[0] = "seqs used up on " + effect.ringId();
+            }
+
+            @Override
             public void reportTokenLost(final HolderEffect.ReportTokenLost effect) {
                 words[0] = "token lost on " + effect.ringId();
             }

@@ -331,6 +331,18 @@ public final class MapState implements Timed {
         return new Outcome(left, new MapResult.Ticked(true));
     }
 
+    /** Gives the entries the versions that they have in a new life. */
+    public MapState renumbered(final UnaryOperator<Place> places) {
+        MapState next = this;
+        for (final Map.Entry<Bytes, Stored> entry : entries.entrySet()) {
+            final Stored moved = entry.getValue().renumbered(places);
+            if (!moved.version().equals(entry.getValue().version())) {
+                next = next.replace(next.entries.slotOf(entry.getKey()), moved, false);
+            }
+        }
+        return next;
+    }
+
     /** Removes the entries that belong to replicas other than these, and all claims. */
     public MapState retain(final SortedSet<GroupMember> stayed) {
         MapState left = with(notes.withoutClaims());

@@ -6,6 +6,7 @@ package io.totemic.map.core;
 
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import java.util.function.UnaryOperator;
 
 /**
  * What the map has under a key.
@@ -18,4 +19,9 @@ public record Stored(Bytes value, Place version, long endsAtTick, GroupMember ow
 
     /** Later than any tick. */
     public static final long NEVER = Long.MAX_VALUE;
+
+    /** The same entry under the version that a new life gives it. */
+    public Stored renumbered(final UnaryOperator<Place> places) {
+        return new Stored(value, places.apply(version), endsAtTick, owner);
+    }
 }

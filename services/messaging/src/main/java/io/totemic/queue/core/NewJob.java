@@ -22,6 +22,9 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
     /** The ids that the queue chooses begin with this. */
     static final String OWN = ":";
 
+    /** The id of the dead copy of a repeated job begins with this. */
+    static final String FAILED = OWN + "failed:";
+
     public NewJob {
         if (id != null && (id.isEmpty() || id.length() > TEXT_MAX || id.startsWith(OWN))) {
             throw new IllegalArgumentException(

@@ -4,8 +4,8 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Starts;
@@ -356,7 +356,7 @@ public final class Transition {
         }
         complete(job);
         final StoredJob copy = new StoredJob(
-                NewJob.OWN + "failed:" + job.id(),
+                NewJob.FAILED + job.id(),
                 job.value(),
                 Phase.DEAD,
                 0,

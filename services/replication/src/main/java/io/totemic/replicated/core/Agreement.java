@@ -8,6 +8,7 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -435,12 +437,40 @@ final class Agreement {
 
     /** The version of the state in a new life, which begins where this was decided. */
     Version newLifeOf(final Version version, final Position decidedAt) {
-        if (isDurable()) {
+        if (isDurable() || capabilities.has(Capability.JOINT_GUARANTEES)) {
             return version.beyondRing(decidedAt);
         }
         return canWitness
                 ? version.inNewLife(decidedAt)
                 : version.inNewLife(decidedAt.ringId().seq());
+    }
+
+    /**
+     * New numbers for the entries of the chosen state that no member knows to be confirmed; empty if there are none.
+     *
+     * @param begun the version of that state in its new life
+     */
+    Optional<Renumbering> renumbering(final Version begun) {
+        final Version chosen = chosen();
+        // A backup comes from an ordered read. Within one ring, replicas differ only in how far they got.
+        if (!capabilities.has(Capability.JOINT_GUARANTEES)
+                || isFromNothing()
+                || isRestore()
+                || begun.life() == chosen.life()) {
+            return Optional.empty();
+        }
+        final long confirmed = told.entrySet().stream()
+                .filter(each -> !isDisregarded(each.getKey()))
+                .map(each -> each.getValue().confirmed())
+                .filter(mark -> mark.life() == chosen.life())
+                .mapToLong(Mark::index)
+                .max()
+                .orElse(0);
+        RareBranch.LIFE_RENUMBERS_ENTRIES.reachIf(confirmed < chosen.index());
+        return confirmed >= chosen.index()
+                ? Optional.empty()
+                : Optional.of(new Renumbering(
+                        new Mark(chosen.life(), confirmed), begun.life(), begun.index() - chosen.index()));
     }
 
     /** Whether no member has any trace of a state. */

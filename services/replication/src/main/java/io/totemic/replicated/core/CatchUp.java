@@ -6,6 +6,7 @@ package io.totemic.replicated.core;
 
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import java.util.Comparator;
 import java.util.List;
@@ -220,6 +221,7 @@ final class CatchUp {
 
     void onReplayed() {
         if (isStepBack()) {
+            RareBranch.REPLICA_STEPS_BACK.reach();
             tail.restartAt(replayed.base());
         }
         replayed.entries().forEach(tail::add);

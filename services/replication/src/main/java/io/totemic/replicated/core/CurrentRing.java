@@ -14,6 +14,7 @@ final class CurrentRing {
     private final ReplicaSettings settings;
     private GroupConfiguration configuration;
     private boolean isTransitional;
+    private long leastSeq;
 
     CurrentRing(final ReplicaSettings settings) {
         this.settings = settings;
@@ -36,6 +37,19 @@ final class CurrentRing {
     /** Whether the ring has ended, and the next one has not begun. */
     boolean isTransitional() {
         return isTransitional;
+    }
+
+    long leastSeq() {
+        return leastSeq;
+    }
+
+    void onLeastSeq(final long seq) {
+        leastSeq = seq;
+    }
+
+    /** Whether absent nodes may have been on a ring with a greater sequence, which no member has met. */
+    boolean mayBeOutnumbered() {
+        return leastSeq != 0 && RingId.isYounger(leastSeq, id().seq());
     }
 
     /** Whether all its nodes have this capability. */

@@ -73,6 +73,7 @@ final class History {
                 ring.id(),
                 before,
                 begun);
+        agreement.renumbering(begun).ifPresent(renumbering -> out.add(new StateEffect.Renumber(renumbering)));
         version = begun.after(agreement.round().opener(), agreement.round().number());
         final LogEntry.Agreed agreed = new LogEntry.Agreed(version, agreement.durableReplicas(), agreement.stayed());
         catchUp.onApplied(agreed);

@@ -384,6 +384,16 @@ public final class Replica {
         depart(out);
     }
 
+    /** See {@link #onLeastRingSeq}. */
+    public long leastRingSeq() {
+        return ring.leastSeq();
+    }
+
+    /** This replica reports only on rings that have at least this sequence; on all if it is 0. */
+    public void onLeastRingSeq(final long seq) {
+        ring.onLeastSeq(seq);
+    }
+
     /** All events of change {@code number} have been received. */
     public void onChangeOver(final long number, final Effects<ReplicaEffect> out) {
         rounds.onChangeOver(number);

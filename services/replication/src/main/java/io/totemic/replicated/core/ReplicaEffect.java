@@ -113,7 +113,9 @@ public sealed interface ReplicaEffect
         /** Nodes that are banned from the ring may have the disks that are missing. */
         ABSENT_NODES,
         /** The states that are here would be enough on another ring. */
-        NEW_RING
+        NEW_RING,
+        /** A ring whose sequence is above those of all rings that the absent nodes may have had. */
+        YOUNGER_RING
     }
 
     /** Why a request was not executed. */

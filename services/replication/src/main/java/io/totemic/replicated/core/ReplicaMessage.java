@@ -44,6 +44,7 @@ public sealed interface ReplicaMessage {
      * @param bases the versions from which the sender could replay entries; empty if it needs a snapshot
      * @param hasLeasedReads the setting of the sender
      * @param isKeeper whether the sender goes by the settings of the other members; only keepers send it
+     * @param confirmed how far the sender has seen its entries confirmed; {@link Mark#NONE} if it cannot tell
      */
     record Tell(
             Round round,
@@ -54,10 +55,12 @@ public sealed interface ReplicaMessage {
             Counting counting,
             List<Version> bases,
             boolean hasLeasedReads,
-            boolean isKeeper)
+            boolean isKeeper,
+            Mark confirmed)
             implements ReplicaMessage {
         Tell with(final Provenance other) {
-            return new Tell(round, version, isWitnessed, newLife, other, counting, bases, hasLeasedReads, isKeeper);
+            return new Tell(
+                    round, version, isWitnessed, newLife, other, counting, bases, hasLeasedReads, isKeeper, confirmed);
         }
     }
 
@@ -165,6 +168,7 @@ public sealed interface ReplicaMessage {
             return buffer.putInt(roster.expectedVotes()).array();
         }
         if (this instanceof Tell tell) {
+            final boolean hasMark = !tell.confirmed.equals(Mark.NONE);
             final ByteBuffer buffer = begin(
                     3,
                     tell.round,
@@ -174,13 +178,17 @@ public sealed interface ReplicaMessage {
                             + tell.counting.sizeBytes()
                             + 2
                             + tell.bases.size() * Version.BYTES
-                            + (tell.isKeeper ? 1 : 0));
+                            + (tell.isKeeper || hasMark ? 1 : 0)
+                            + (hasMark ? Mark.BYTES : 0));
 
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
             tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
             tell.bases.forEach(base -> base.encode(buffer));
             buffer.put((byte) (tell.hasLeasedReads ? 1 : 0));
-            return (tell.isKeeper ? buffer.put((byte) 1) : buffer).array();
+            if (tell.isKeeper || hasMark) {
+                buffer.put((byte) (tell.isKeeper ? 1 : 0));
+            }
+            return (hasMark ? tell.confirmed.encode(buffer) : buffer).array();
         }
         if (this instanceof Stored stored) {
             return begin(7, stored.round, Long.BYTES).putLong(stored.index).array();
@@ -255,7 +263,8 @@ public sealed interface ReplicaMessage {
                             buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE,
                             bases(buffer),
                             buffer.hasRemaining() && buffer.get() != 0,
-                            buffer.hasRemaining() && buffer.get() != 0);
+                            buffer.hasRemaining() && buffer.get() != 0,
+                            buffer.hasRemaining() ? Mark.decode(buffer) : Mark.NONE);
                 case 4, 11 ->
                     new Chunk(getRound(buffer), bytes[0] == 11, buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();

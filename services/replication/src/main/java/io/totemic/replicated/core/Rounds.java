@@ -10,6 +10,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
@@ -103,6 +104,7 @@ final class Rounds {
     private void enter(final RoundInput input, final Phase next) {
         Invariants.check(input.leads(phase, next), "input %s cannot lead a replica from %s to %s", input, phase, next);
         phase = next;
+        RareBranch.REPLICA_OUTRUN_BY_COMMANDS.reachIf(next == Phase.OUTRUN);
     }
 
     /** Null between rounds. */
@@ -291,6 +293,7 @@ final class Rounds {
             final Effects<ReplicaEffect> out) {
         if (position.ringId().equals(ringWithGap)) {
             if (sender.equals(self) && message instanceof ReplicaMessage.Requests own) {
+                RareBranch.REPLICA_STOPS_AT_GAP.reach();
                 own.entries().forEach(entry -> out.add(entry.refused(ReplicaEffect.Refusal.UNKNOWN)));
             }
         } else if (message instanceof ReplicaMessage.Requests batch) {
@@ -381,13 +384,18 @@ final class Rounds {
                 && !round.opener().equals(self)
                 && !custody.rosterOf(ring.configuration()).orElse(roster).equals(roster)) {
             // A member that was the first until a moment ago may have replaced a round with a later roster.
+            RareBranch.ROUND_REOPENED_FOR_ROSTER.reach();
             open();
         }
         if (isBesideOlderBuild() || !fitsInto(roster, out)) {
             // Without this report, no member continues.
             return;
         }
-        if (settings.hasLeasedReads() || following.awaitsLeases()) {
+        if (ring.mayBeOutnumbered()) {
+            // A new life takes its number from the ring. Without this report, no member continues on this one.
+            RareBranch.ROUND_AWAITS_YOUNGER_RING.reach();
+            out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.YOUNGER_RING));
+        } else if (settings.hasLeasedReads() || following.awaitsLeases()) {
             out.add(new ReplicaEffect.AwaitEarlierLeases(round));
         } else {
             tell(round);
@@ -409,7 +417,8 @@ final class Rounds {
                 custody.counting(agreement.roster(), settings.replicas()),
                 ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
                 settings.hasLeasedReads() || settings.isKeeper(),
-                settings.isKeeper()));
+                settings.isKeeper(),
+                ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE));
     }
 
     /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
@@ -489,12 +498,14 @@ final class Rounds {
     private void decide(final RoundInput input, final Position position, final Effects<ReplicaEffect> out) {
         progress++;
         agreement.passOver(attendance.slowSources());
+        RareBranch.ROUND_REFUSES_HELD_COMMAND.reachIf(held.bytes() > 0 && !agreement.isEnough());
         if (isOrdered()) {
             // Earlier requests of their senders may have been lost with the last round.
             outbox.putBack(held.drainKeeping(self));
         }
         if (!agreement.isEnough()) {
             enter(input, agreement.isEnoughOnNextRing() ? Phase.LACKING_RING : Phase.NOT_ENOUGH);
+            RareBranch.ROUND_WAITS_FOR_NEXT_RING.reachIf(phase == Phase.LACKING_RING);
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
             return;
         }
@@ -504,12 +515,14 @@ final class Rounds {
         }
         DecisionCheck.run(agreement, self, history, catchUp.tail());
         if (agreement.isDisregarded(self)) {
+            RareBranch.FILE_LOSES_ITS_SAY.reach();
             out.add(new StateEffect.KeepFile());
         }
         decidedAt = position;
         nodesInForce = agreement.nodesWithState();
 
         if (agreement.hasTooFewCopies()) {
+            RareBranch.ROUND_HAS_TOO_FEW_COPIES.reach();
             outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
         }
         if (agreement.isNewLife() || agreement.isRestore()) {
@@ -585,6 +598,7 @@ final class Rounds {
     /** The chosen state is in force, and this replica continues from it. */
     private void goOn(final RoundInput input, final Effects<ReplicaEffect> out) {
         enter(input, Phase.IN_FORCE);
+        RareBranch.ROUND_IN_FORCE_AS_RING_ENDS.reachIf(ring.isTransitional());
         custody.onInForce(agreement, ring.configuration());
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
@@ -660,6 +674,7 @@ final class Rounds {
     /** Opens a round in which another member sends the state, if this one is sending it and there is another. */
     void passTransferOn() {
         if (catchUp.isTransferring() && agreement.source().equals(self) && agreement.hasOtherSource()) {
+            RareBranch.ROUND_PASSES_TRANSFER_ON.reach();
             open();
         }
     }

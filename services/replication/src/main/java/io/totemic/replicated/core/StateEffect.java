@@ -46,6 +46,14 @@ public sealed interface StateEffect extends ReplicaEffect {
         }
     }
 
+    /** A new life begins with the next {@link Retain}: give new numbers to what the state names by its entry. */
+    record Renumber(Renumbering renumbering) implements StateEffect {
+        @Override
+        public void applyTo(final StateHandler handler) {
+            handler.renumber(this);
+        }
+    }
+
     /** The entries up to this index are on the disks of a majority: clients may see them. */
     record Confirm(long index) implements StateEffect {
         @Override
@@ -157,6 +165,8 @@ public sealed interface StateEffect extends ReplicaEffect {
         void apply(Apply effect);
 
         void retain(Retain effect);
+
+        void renumber(Renumber effect);
 
         void confirm(Confirm effect);
 

@@ -87,7 +87,8 @@ final class AgreementPlayer {
                 new Counting(new ReplicaSet(isOwned ? CLUSTER : ClusterId.NONE, sets), 0, !flags.contains("v")),
                 List.of(),
                 false,
-                false);
+                false,
+                Mark.NONE);
     }
 
     private static Version versionOf(final Matcher state) {

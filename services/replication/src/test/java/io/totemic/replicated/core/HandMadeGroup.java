@@ -46,6 +46,7 @@ final class HandMadeGroup {
         private long ringSeq;
         private NodeSet transitionalSet = NodeSet.EMPTY;
         final List<Shortage> lives = new ArrayList<>();
+        final List<Renumbering> renumberings = new ArrayList<>();
         long storedLife;
         long storedRingSeq;
         boolean hasDeparted;
@@ -158,6 +159,11 @@ final class HandMadeGroup {
         @Override
         public void retain(final StateEffect.Retain effect) {
             append(effect.entry());
+        }
+
+        @Override
+        public void renumber(final StateEffect.Renumber effect) {
+            renumberings.add(effect.renumbering());
         }
 
         private void append(final LogEntry entry) {

@@ -237,7 +237,8 @@ final class RoundsPlayer {
                         new Counting(version.isKnown() ? ALL_NODES : ReplicaSet.NONE, 0, true),
                         List.of(),
                         false,
-                        false));
+                        false,
+                        Mark.NONE));
     }
 
     private void deliver(final int sender, final ReplicaMessage message) {

@@ -87,7 +87,8 @@ public final class ReplicaTarget implements FuzzTarget {
                                         ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))), 0, true),
                                 List.of(version),
                                 true,
-                                true)),
+                                true,
+                                new Mark(8, 2))),
                 row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(
                         new ReplicaMessage.Overdue(List.of(SOURCE), true),

@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.quorum.lease;
+
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.QuorumVerdict;
+import java.util.function.LongSupplier;
+
+/**
+ * Knows how young a ring must be before replicas may decide anything on it. Tokens and revisions begin with the
+ * sequence of a ring. Two rings with a majority share a node, so the later one has the greater sequence. A ring that
+ * has quorum without a majority may never have met the last one, and needs a sequence from the time of day instead.
+ *
+ * <p>Written by the ring loop, and read from any thread. Source: {@code docs/decisions/0125-numbers-never-repeat.md}.
+ */
+public final class RingCalendar {
+    /** A quorum device may take this long to vote for the ring that was formed on request. */
+    private static final long VOTE_WITHIN_MS = 60_000;
+
+    private final LongSupplier timeOfDayMs;
+    private volatile long leastSeq;
+
+    /** The members for which {@link #leastSeq} was set; empty once this node has been on a ring with other members. */
+    private NodeSet dated = NodeSet.EMPTY;
+
+    private boolean wasQuorate;
+    private boolean wasPrimary;
+    private int lastExpectedVotes;
+
+    /** The clock is that from which ring sequences begin. */
+    public RingCalendar(final LongSupplier timeOfDayMs) {
+        this.timeOfDayMs = timeOfDayMs;
+    }
+
+    /** Subscribers are about to receive this status. */
+    void onStatus(final QuorumStatus status, final boolean hasMajority, final boolean isPrimary) {
+        final QuorumVerdict verdict = status.verdict();
+        if (verdict.state() == QuorumVerdict.State.PENDING) {
+            return;
+        }
+        if (!status.members().equals(dated)) {
+            dated = NodeSet.EMPTY;
+        }
+        if (verdict.isQuorate() && !hasMajority && (dated.isEmpty() || hasGainedSay(verdict, isPrimary))) {
+            dated = status.members();
+            leastSeq = seqOfNow();
+        }
+        wasQuorate = verdict.isQuorate();
+        wasPrimary = isPrimary;
+        lastExpectedVotes = verdict.expectedVotes();
+    }
+
+    /** A ring that was formed on request must not ask for the next one just because its device votes late. */
+    private boolean hasGainedSay(final QuorumVerdict verdict, final boolean isPrimary) {
+        if (verdict.expectedVotes() < lastExpectedVotes || (wasQuorate && isPrimary && !wasPrimary)) {
+            return true;
+        }
+        return !wasQuorate && seqOfNow() - leastSeq > VOTE_WITHIN_MS;
+    }
+
+    /** The least sequence of a ring on which replicas may decide; 0 if any will do. */
+    public long leastSeq() {
+        return leastSeq;
+    }
+
+    /** A sequence above those of all rings so far, if the clocks of the nodes are about right. */
+    public long seqOfNow() {
+        return timeOfDayMs.getAsLong();
+    }
+}
