@@ -203,7 +203,9 @@ final class ClientRoutes implements AutoCloseable {
         if (answer instanceof Answer.SessionEnded) {
             return StatusCodes.GONE;
         }
-        return answer instanceof Answer.Unmet ? StatusCodes.CONFLICT : StatusCodes.OK;
+        return answer instanceof Answer.Unmet || answer instanceof Answer.StaleToken
+                ? StatusCodes.CONFLICT
+                : StatusCodes.OK;
     }
 
     @Override

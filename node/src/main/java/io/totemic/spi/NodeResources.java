@@ -5,6 +5,7 @@
 package io.totemic.spi;
 
 import io.totemic.budget.StateBudget;
+import io.totemic.calls.HeldLocks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.OpenStates;
 import io.totemic.calls.Openers;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 /** The files, memory and threads that all services on one node share. Safe from any thread. */
 public final class NodeResources {
     private final NodeUsers users = new NodeUsers();
+    private final HeldLocks heldLocks = new HeldLocks();
     private final Openers openers = new Openers();
     private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
@@ -96,6 +98,11 @@ public final class NodeResources {
     /** What must hear that this node leaves or ends. */
     public NodeUsers users() {
         return users;
+    }
+
+    /** The locks under which the writes of this node are made. */
+    public HeldLocks heldLocks() {
+        return heldLocks;
     }
 
     /** What opens each durable state only once. */

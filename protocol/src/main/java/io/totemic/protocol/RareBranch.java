@@ -130,6 +130,10 @@ public enum RareBranch {
     LONG_MESSAGE_TORN,
 
     // Replication
+    /** A write waits, because a lock that its node held at the call is in doubt. */
+    WRITE_AWAITS_ITS_LOCK,
+    /** A write is given up, because a lock that its node held at the call is lost. */
+    WRITE_OUTLIVES_ITS_LOCK,
     /** A new life gives new numbers to entries that may never have been confirmed. */
     LIFE_RENUMBERS_ENTRIES,
     /** A ring has quorum without a majority, and absent nodes may have had a later one. */
@@ -158,6 +162,10 @@ public enum RareBranch {
     FILE_LOSES_ITS_SAY,
 
     // Maps
+    /** A call carries the token of an earlier holder. */
+    MAP_REFUSES_STALE_TOKEN,
+    /** A write would make a map too large. */
+    MAP_FULL,
 
     // Locks
     REPLICA_BLOCKS_WHILE_NO_ROUND_WAITS,

@@ -127,7 +127,7 @@ final class Attachment {
     private void onOpening(final Response response) {
         if (answerOf(response) instanceof Answer.SessionOpened opened) {
             Loop.LOG.info("Attached to node {} at {}", opened.node(), servers.get(server));
-            session = new Session(loop, server, opened.session());
+            session = new Session(loop, server, opened);
             isServing = true;
             lastStatus = 0;
             lacksQuorum = false;

@@ -205,9 +205,12 @@ final class ClientLocks extends ThreadLocks {
     }
 
     void release(final LeasedLock lock) {
+        // The grant may have come after the application gave up.
+        loop.heldLocks.remove(lock);
         final Session session = lock.session;
         refuse(lock, "the request was withdrawn", false);
         if (lock.wasGranted()) {
+            final var unused = lock.over.thenRun(() -> lock.onReleased(session.equals(attachment.session())));
             session.removeUser();
         }
     }
@@ -284,6 +287,7 @@ final class ClientLocks extends ThreadLocks {
     void close() {
         isClosed = true;
         List.copyOf(waiting).forEach(lock -> refuse(lock, TotemicClient.CLOSED, true));
+        byId.values().forEach(LeasedLock::onClosing);
         byId.values().forEach(LeasedLock::revoke);
     }
 }

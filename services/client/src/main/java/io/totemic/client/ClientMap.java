@@ -112,11 +112,15 @@ final class ClientMap implements MapStore {
                         session.id,
                         edits,
                         writes.wantsFormer(),
-                        !writes.hasChosenVersions()),
+                        !writes.hasChosenVersions(),
+                        Call.FenceField.of(writes.fence())),
                 answer -> resultOf(answer, writes.wantsFormer()));
     }
 
     private static MapResult resultOf(final Answer answer, final boolean wantsFormer) {
+        if (answer instanceof Answer.StaleToken stale) {
+            return new MapResult.Stale(stale.latest());
+        }
         if (answer instanceof Answer.Unmet unmet) {
             return new MapResult.Unmet(unmet.change(), Answer.Item.toStored(unmet.current()));
         }

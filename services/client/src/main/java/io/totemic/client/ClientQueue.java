@@ -66,7 +66,15 @@ final class ClientQueue implements QueueStore {
                 Lane.Kind.WRITE,
                 job.value().length(),
                 (session, ms) -> new Call.PutJob(
-                        name, calls.mayCreate(), ms, job.id(), job.value(), job.delayS(), job.atMs(), job.schedule()),
+                        name,
+                        calls.mayCreate(),
+                        ms,
+                        session.idForWrites,
+                        job.id(),
+                        job.value(),
+                        job.delayS(),
+                        job.atMs(),
+                        job.schedule()),
                 answer -> Optional.ofNullable(((Answer.Effect) answer).place()));
     }
 
@@ -76,7 +84,7 @@ final class ClientQueue implements QueueStore {
                 lane,
                 Lane.Kind.WRITE,
                 id.length(),
-                (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, id),
+                (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, session.idForWrites, id),
                 ClientQueue::isAccepted);
     }
 
@@ -86,7 +94,7 @@ final class ClientQueue implements QueueStore {
                 lane,
                 Lane.Kind.WRITE,
                 id.length(),
-                (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, id),
+                (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, session.idForWrites, id),
                 ClientQueue::isAccepted);
     }
 

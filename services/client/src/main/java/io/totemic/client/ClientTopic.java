@@ -109,7 +109,8 @@ final class ClientTopic implements TopicStore {
                 ordered,
                 Lane.Kind.WRITE,
                 (long) key.length() + value.length(),
-                (session, ms) -> new Call.Publish(name, calls.mayCreate(), ms, StoredEvent.textOf(key), value),
+                (session, ms) -> new Call.Publish(
+                        name, calls.mayCreate(), ms, session.idForWrites, StoredEvent.textOf(key), value),
                 answer -> {
                     earlier.forEach(start -> start.onPublished(placeOf(answer)));
                     return placeOf(answer);

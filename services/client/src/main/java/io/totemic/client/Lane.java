@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.calls.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
@@ -52,13 +53,20 @@ final class Lane {
         private final long bytes;
         private final MapStore.Terms terms;
         private final Draft draft;
+        private final LockScope scope;
         private Runnable cancelTimer;
         private boolean isInFlight;
 
         /** Why the last attempt was not done; null if there was none. */
         private Answer.NotDone obstacle;
 
-        private Pending(final Kind kind, final long bytes, final MapStore.Terms terms, final Draft draft) {
+        private Pending(
+                final Kind kind,
+                final long bytes,
+                final MapStore.Terms terms,
+                final Draft draft,
+                final LockScope scope) {
+            this.scope = scope;
             this.kind = kind;
             this.bytes = bytes;
             this.terms = terms;
@@ -80,7 +88,8 @@ final class Lane {
 
     /** Safe from any thread. The future completes on the loop, and fails only if the caller cancels it. */
     CompletableFuture<Result> add(final Kind kind, final long bytes, final MapStore.Terms terms, final Draft draft) {
-        final Pending call = new Pending(kind, bytes, terms, draft);
+        final Pending call =
+                new Pending(kind, bytes, terms, draft, kind == Kind.WRITE ? loop.heldLocks.scope() : LockScope.NONE);
         loop.run(() -> admit(call));
         return call.result;
     }
@@ -156,10 +165,19 @@ final class Lane {
     private List<Pending> takeBatch() {
         final List<Pending> batch = new ArrayList<>();
         final List<Pending> cancelled = new ArrayList<>(0);
+        final List<Pending> outlived = new ArrayList<>(0);
         long bytes = 0;
         for (final Pending call : queue) {
             if (call.result.isDone()) {
                 cancelled.add(call);
+                continue;
+            }
+            final LockScope.Standing locks = call.scope.standing();
+            if (locks == LockScope.Standing.IN_DOUBT) { // The next heartbeat resumes this lane.
+                break;
+            }
+            if (locks == LockScope.Standing.LOST) {
+                outlived.add(call);
                 continue;
             }
             bytes += call.bytes;
@@ -169,6 +187,7 @@ final class Lane {
             batch.add(call);
         }
         cancelled.forEach(this::remove);
+        outlived.forEach(call -> refuse(call, new Answer.NotDone(Reason.NOT_READY, LockScope.LOST)));
         return batch;
     }
 

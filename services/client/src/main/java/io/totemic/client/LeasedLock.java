@@ -4,22 +4,25 @@
  */
 package io.totemic.client;
 
+import io.totemic.calls.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.replicated.Place;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One request of a client for a lock, and the lease under which the lock is held. The loop writes here what the node
  * says. Whether the lock is held depends only on the clock, so it is right even while the loop stands still.
  */
-final class LeasedLock implements LockGrant {
+final class LeasedLock implements LockGrant, LockScope.Holding {
     /** What is requested: either the key of a lock or an election. The timeout is null for an unlimited wait. */
     record Wish(String key, String election, Mode mode, Duration timeout) {}
 
@@ -43,6 +46,9 @@ final class LeasedLock implements LockGrant {
     private volatile long untilNs;
     private volatile int grant;
     private volatile boolean isLost;
+
+    /** What the end of the grant means for the writes that were taken under it; null until it has ended. */
+    private final AtomicReference<LockScope.Standing> ending = new AtomicReference<>();
 
     LeasedLock(final Loop loop, final ClientLocks locks, final Wish wish) {
         this.loop = loop;
@@ -70,6 +76,9 @@ final class LeasedLock implements LockGrant {
             cancelTimer = loop.at(endNs, this::suspend);
         }
         if (grant == 0) {
+            if (grants == 0 && ending.get() == null) {
+                loop.heldLocks.add(this);
+            }
             grant = ++grants;
             onChange.run();
         }
@@ -80,8 +89,31 @@ final class LeasedLock implements LockGrant {
         onChange.run();
     }
 
+    /** The client closes. That is harmless to its last writes, unless the lease has run out. */
+    void onClosing() {
+        end(hasLease() ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
+    }
+
+    /** The release is over. If the client has left its node meanwhile, the lock may have passed on long before. */
+    void onReleased(final boolean isSameSession) {
+        end(isSameSession ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
+    }
+
+    private void end(final LockScope.Standing how) {
+        ending.compareAndSet(null, how);
+        loop.heldLocks.remove(this);
+    }
+
+    @Override
+    public LockScope.Standing standing() {
+        final boolean hasLease = hasLease();
+        return Objects.requireNonNullElse(
+                ending.get(), hasLease ? LockScope.Standing.SAFE : LockScope.Standing.IN_DOUBT);
+    }
+
     /** The lock will never be held again. */
     void revoke() {
+        end(LockScope.Standing.LOST);
         isLost = true;
         cancelTimer.run();
         suspend();
@@ -99,9 +131,12 @@ final class LeasedLock implements LockGrant {
 
     @Override
     public boolean isHeld() {
-        // The end is read before the clock, because the reader may be paused in between.
+        return hasLease() && !isLost && !isReleased.get();
+    }
+
+    private boolean hasLease() { // The end is read before the clock, because the reader may be paused in between.
         final long endNs = untilNs;
-        return !isLost && !isReleased.get() && loop.nowNs() - endNs < 0;
+        return loop.nowNs() - endNs < 0;
     }
 
     Duration remaining() {
@@ -130,6 +165,7 @@ final class LeasedLock implements LockGrant {
 
     @Override
     public void release() {
+        loop.heldLocks.remove(this);
         if (!isReleased.getAndSet(true)) {
             loop.run(() -> locks.release(this));
         }

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.calls.HeldLocks;
 import io.totemic.client.wire.Transport;
 import io.totemic.log.NodeLoggers;
 import java.time.Duration;
@@ -20,6 +21,7 @@ final class Loop {
     static final Logger LOG = NodeLoggers.get("totemic.CLIENT");
 
     final Transport transport;
+    final HeldLocks heldLocks = new HeldLocks();
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private boolean isRunning;
 

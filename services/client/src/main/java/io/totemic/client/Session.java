@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Transport.Response;
 import java.time.Duration;
@@ -22,6 +23,10 @@ final class Session {
     private static final int EXCHANGES_MAX = 8;
 
     final String id;
+
+    /** What calls to queues and topics name as their session; null if the node would refuse that field. */
+    final String idForWrites;
+
     final int server;
     final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Loop loop;
@@ -30,10 +35,11 @@ final class Session {
     private boolean isLeft;
     private boolean isClosing;
 
-    Session(final Loop loop, final int server, final String id) {
+    Session(final Loop loop, final int server, final Answer.SessionOpened opened) {
         this.loop = loop;
         this.server = server;
-        this.id = id;
+        id = opened.session();
+        idForWrites = opened.guardsWrites() ? id : null;
     }
 
     void send(final List<Call> calls, final Duration timeout, final Consumer<Response> onResponse) {

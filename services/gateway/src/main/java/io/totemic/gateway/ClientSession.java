@@ -269,6 +269,11 @@ final class ClientSession {
         return parked.isEmpty() && nowNs - activeAtNs >= Limits.SESSION_TIMEOUT.toNanos();
     }
 
+    /** Whether the client may still believe that it holds a lock which is lost. */
+    boolean hasUntoldLoss() {
+        return locks.values().stream().anyMatch(SessionLock::isLostUntold);
+    }
+
     int locks() {
         return locks.size();
     }

@@ -5,6 +5,7 @@
 package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
@@ -181,6 +182,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     private void end(final ClientSession session, final boolean isPlanned) {
         sessions.remove(session.id);
+        // Before its locks pass on.
+        running.cancelAllOf(session.id);
         session.end(isPlanned);
         session.maps.forEach(map -> maps.evict(map, session.number));
     }
@@ -235,10 +238,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         if (call instanceof Call.InSession in) {
             return String.valueOf(in.session());
         }
-        if (call instanceof Call.Consume consume) {
-            return consume.session();
-        }
-        return call instanceof Call.Write write ? write.session() : null;
+        return call instanceof Call.ToState toState ? toState.session() : null;
     }
 
     private void refuseIfHopeless(final Question question) {
@@ -246,6 +246,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         final boolean isNewWork = !(call instanceof Call.InSession) || call instanceof Call.Acquire;
         if (sessionOf(call) != null && !sessions.containsKey(sessionOf(call))) {
             question.answer(new Answer.SessionEnded());
+        } else if (call instanceof Call.ToState write
+                && write.mayChange()
+                && write.session() != null
+                && sessions.get(write.session()).hasUntoldLoss()) {
+            question.refuse(Reason.NOT_READY, LockScope.LOST);
         } else if (isNewWork && isLeaving) {
             question.refuse(Reason.NOT_READY, "the node is leaving");
         } else if (isNewWork && !isServing()) {
@@ -317,7 +322,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                         () -> self.tell(new GatewaySignal.SessionChanged(id)),
                         clock.nowNs()));
         question.answer(new Answer.SessionOpened(
-                id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis()));
+                id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis(), true));
     }
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {

@@ -14,6 +14,7 @@ import io.totemic.map.EncodedWrites;
 import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
 import io.totemic.map.core.Bytes;
+import io.totemic.map.core.Fence;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.Stored;
 import io.totemic.payload.PlainPayloads;
@@ -82,7 +83,8 @@ final class MapRequests {
                     write.returnFormer(),
                     !write.allSpellings(),
                     session);
-            return map.write(writes, interest).thenApply(MapRequests::answerOf);
+            final Fence fence = write.fence() == null ? null : write.fence().toFence();
+            return map.write(writes.fencedBy(fence), interest).thenApply(MapRequests::answerOf);
         }
         if (call instanceof Call.Destroy) {
             return map.destroy(interest).thenApply(done -> new Answer.Done());
@@ -103,6 +105,9 @@ final class MapRequests {
     }
 
     private static Answer answerOf(final MapResult result) {
+        if (result instanceof MapResult.Stale stale) {
+            return new Answer.StaleToken(stale.latest());
+        }
         if (result instanceof MapResult.Unmet unmet) {
             return new Answer.Unmet(unmet.change(), Answer.Item.of(unmet.current()));
         }

@@ -76,6 +76,13 @@ final class RunningCalls {
         }
     }
 
+    /** The calls of this session are not sent any more, unless they are in flight. */
+    void cancelAllOf(final String session) {
+        running.stream()
+                .filter(each -> session.equals(each.call.session()))
+                .forEach(each -> each.interest.cancel(false));
+    }
+
     boolean isIdle() {
         return running.isEmpty();
     }

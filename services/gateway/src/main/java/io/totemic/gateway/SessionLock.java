@@ -59,6 +59,10 @@ final class SessionLock {
         return proxy.token().isPresent() ? Answer.LockState.GRANTED : Answer.LockState.WAITING;
     }
 
+    boolean isLostUntold() {
+        return toldState == Answer.LockState.GRANTED && proxy.isLost();
+    }
+
     boolean hasNews(final long nowNs) {
         return state() != toldState
                 || ((!isLeased || nowNs - renewAtNs >= 0) && !proxy.lease().isZero());

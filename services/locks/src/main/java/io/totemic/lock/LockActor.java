@@ -97,6 +97,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
                 .onMessage(Leaving.class, m -> {
+                    replica.writes.onClosing();
                     requests.onLeaving(effects);
                     applied();
                     replica.client.send();
@@ -140,6 +141,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         owners.clear();
         numbers.clear();
         holders.close();
+        replica.writes.close();
         return this;
     }
 
@@ -187,10 +189,14 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 }
             }
             case AGREEING -> requests.onAgreeing();
-            case SUSPENDED -> requests.onSuspended(effects);
+            case SUSPENDED -> {
+                replica.writes.onSuspended();
+                requests.onSuspended(effects);
+            }
         }
         publish();
         applied();
+        replica.updateWrites();
         replica.observed().flatMap(Observation::ended).ifPresent(reason -> end());
     }
 
@@ -229,6 +235,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     public void notifyGranted(final LockEffect.TellGranted effect) {
         final Place token = effect.token();
         LOCK.info("{}: held by an actor of this node, token {}", name, token);
+        replica.writes.onGranted(effect.requestNumber());
         owners.get(effect.requestNumber()).tell(new Granted(token));
         holders.onGranted(effect.requestNumber(), owners.get(effect.requestNumber()));
     }
@@ -242,6 +249,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     @Override
     public void notifyLost(final LockEffect.TellLost effect) {
         LOCK.info("{}: passed to others, its holder on this node has lost it", name);
+        replica.writes.onOver(effect.requestNumber(), true);
         forget(effect.requestNumber()).tell(new Lost());
         holders.onOver(effect.requestNumber());
     }
@@ -249,6 +257,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     @Override
     public void notifyReleased(final LockEffect.TellReleased effect) {
         LOCK.info("{}: given up on this node", name);
+        replica.writes.onOver(effect.requestNumber(), false);
         forget(effect.requestNumber()).tell(new Released());
     }
 

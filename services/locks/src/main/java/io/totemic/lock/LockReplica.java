@@ -5,7 +5,10 @@
 package io.totemic.lock;
 
 import io.totemic.TotemicNode;
+import io.totemic.calls.LockScope;
 import io.totemic.lock.core.RoundProbe;
+import io.totemic.protocol.QuorumLease;
+import io.totemic.protocol.RingId;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Absences;
 import io.totemic.replicated.Observation;
@@ -52,6 +55,7 @@ final class LockReplica<S, C, R> {
     final ReplicaClient<S, C, R> client;
     final RingWatch<?> watch;
     final Absences absences;
+    final GuardedWrites writes;
     private final Runnable onNews;
     private final RoundProbe probe = new RoundProbe();
     private final Runnable answerProbe;
@@ -82,6 +86,8 @@ final class LockReplica<S, C, R> {
         final Function<RingWatch.Signal, M> forWatch = wrap.compose(ForWatch::new);
         final boolean expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
         watch = new RingWatch<>(node, takeoverDelay, expectsClients, timers, forWatch);
+        writes = new GuardedWrites(
+                node.services().resources().heldLocks(), () -> watch.lease().nowNs());
         absences = new Absences(() -> self.tell(wrap.apply(new StoodAside<>())));
         answerProbe = () -> self.tell(wrap.apply(new ProbeAnswered<>()));
         startProbeTimer = tick -> timers.startSingleTimer(ProbeDue.class, wrap.apply(new ProbeDue<>()), tick);
@@ -152,6 +158,16 @@ final class LockReplica<S, C, R> {
         onNews.run();
     }
 
+    /** Says what the locks are worth to the writes under them. Call it when the holders have been told of all news. */
+    void updateWrites() {
+        if (watch.standing() == RingWatch.Standing.IN_FORCE) {
+            final QuorumLease lease = watch.lease();
+            final RingId ring = view.ring();
+            final long absence = observed.ownAbsences();
+            writes.onConfirmed(() -> lease.isHeldOn(ring) && !absences.hasBegunAfter(absence));
+        }
+    }
+
     Optional<Observation<S>> observed() {
         return Optional.ofNullable(observed);
     }
@@ -170,7 +186,11 @@ final class LockReplica<S, C, R> {
     void ask(final C change, final Consumer<R> onResult) {
         if (observed.ended().isEmpty()) {
             client.add(new Request.Fixed<>(
-                    change, 0, true, answer -> onResult.accept(answer instanceof Done<R> done ? done.result() : null)));
+                    change,
+                    0,
+                    true,
+                    LockScope.NONE,
+                    answer -> onResult.accept(answer instanceof Done<R> done ? done.result() : null)));
         }
     }
 }

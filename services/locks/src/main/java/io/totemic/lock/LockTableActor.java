@@ -170,6 +170,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         requests.onStopped(effects);
         applyEffects();
         holders.close();
+        replica.writes.close();
         readiness.close();
         room.close();
     }
@@ -177,6 +178,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void vacate(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
         callers().forEach(Caller::onTableEnded);
+        replica.writes.onClosing();
         requests.onLeaving(effects);
         applyEffects();
         callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
@@ -234,6 +236,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             onLifeCycle(message);
         }
         applyEffects();
+        replica.updateWrites();
         if (ended.isPresent()) {
             // The last releases go before the departure of the replica.
             replica.client.send();
@@ -444,6 +447,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             }
             case AGREEING -> requests.onAgreeing();
             case SUSPENDED -> {
+                replica.writes.onSuspended();
                 requests.onSuspended(effects);
                 callers().stream().filter(Caller::isReleased).forEach(this::withdraw);
             }
@@ -526,9 +530,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final Event event = eventOf(claim.key, effect);
         LOCK.debug("{}: {}", name, event);
         if (isLast(effect.notice())) {
+            replica.writes.onOver(effect.requestNumber(), effect.notice() == Notice.LOST);
             forget(effect.requestNumber(), claim);
         }
         if (effect.notice() == Notice.GRANTED) {
+            replica.writes.onGranted(effect.requestNumber());
             holders.onGranted(effect.requestNumber(), claim.owner);
         }
         if (claim.caller == null) {

@@ -5,7 +5,9 @@
 package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.LockScope;
 import io.totemic.map.core.Change;
+import io.totemic.map.core.Fence;
 import java.util.List;
 
 /**
@@ -16,12 +18,30 @@ import java.util.List;
  * @param hasChosenVersions whether the application has named the versions in the conditions, and with them one of the
  *     entries of a key that has several
  * @param session the session of the client that writes; 0 for the node itself
+ * @param fence null unless the call carries a fencing token
+ * @param scope the locks that the node held at the call
  */
 @InternalApi
 public record EncodedWrites(
-        List<Change> changes, List<EncodedKey> keys, boolean wantsFormer, boolean hasChosenVersions, long session) {
+        List<Change> changes,
+        List<EncodedKey> keys,
+        boolean wantsFormer,
+        boolean hasChosenVersions,
+        long session,
+        Fence fence,
+        LockScope scope) {
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
+
+    /** Without a fence, and under no lock. */
+    public EncodedWrites(
+            final List<Change> changes,
+            final List<EncodedKey> keys,
+            final boolean wantsFormer,
+            final boolean hasChosenVersions,
+            final long session) {
+        this(changes, keys, wantsFormer, hasChosenVersions, session, null, LockScope.NONE);
+    }
 
     EncodedWrites(
             final List<Change> changes,
@@ -36,11 +56,22 @@ public record EncodedWrites(
     }
 
     EncodedWrites wantingFormer() {
-        return new EncodedWrites(changes, keys, true, hasChosenVersions, session);
+        return new EncodedWrites(changes, keys, true, hasChosenVersions, session, fence, scope);
+    }
+
+    /** The same changes with this fence, or without one if that is null. */
+    public EncodedWrites fencedBy(final Fence other) {
+        return new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, other, scope);
+    }
+
+    EncodedWrites under(final LockScope locks) {
+        return locks.holdings().isEmpty()
+                ? this
+                : new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, fence, locks);
     }
 
     public long bytes() {
-        long bytes = 0;
+        long bytes = fence == null ? 0 : CHANGE_BYTES + fence.name().length();
         for (final Change change : changes) {
             bytes += bytesOf(change);
         }

@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.calls.Deadline;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
 import io.totemic.map.MapSignal.CallRead;
@@ -39,6 +40,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     private final MapCalls<K, V> calls;
     private final Deadline deadline;
+    private final Optional<LockScope> scope;
     private boolean hasSent;
 
     LocalCall(final MapCalls<K, V> calls) {
@@ -47,6 +49,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     LocalCall(final MapCalls<K, V> calls, final Duration timeout) {
         this.calls = calls;
+        scope = calls.scope();
         deadline =
                 Deadline.after(Collections.max(List.of(SHORTEST, Collections.min(List.of(timeout, calls.timeout())))));
     }
@@ -108,7 +111,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
                 writes.bytes(),
                 Reason.UNKNOWN,
                 (call, interest) ->
-                        new CallWrite<>(known -> writes, true, interest, outcome -> call.answer(() -> outcome)));
+                        new CallWrite<>(known -> writes, true, scope, interest, outcome -> call.answer(() -> outcome)));
     }
 
     @Override
@@ -117,7 +120,8 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
         final Sent<T> sent = send(
                 0,
                 Reason.UNKNOWN,
-                (call, interest) -> new CallUpdate<>(() -> key, interest, new Update<>(call, function, steps::add)));
+                (call, interest) ->
+                        new CallUpdate<>(() -> key, scope, interest, new Update<>(call, function, steps::add)));
         final Reply<T> reply = sent.reply;
         final var unused = reply.whenComplete((result, failure) -> steps.add(() -> {}));
         try {

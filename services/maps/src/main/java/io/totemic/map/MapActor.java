@@ -7,6 +7,7 @@ package io.totemic.map;
 import io.totemic.TotemicNode;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Receipts;
 import io.totemic.calls.ReplicaDispatcher;
@@ -175,10 +176,17 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof CallWrite<K, V> call) {
             begin(
                     call.interest(),
-                    write(call.writes(), call.isBlocking(), call.interest().isDone(), call.client()));
+                    write(
+                            under(call.scope(), call.writes()),
+                            call.isBlocking(),
+                            call.interest().isDone(),
+                            call.client()));
         } else if (message instanceof WriteAll<K, V> write) {
-            write(known -> known.encode(write.writes()), false, false, outcome -> write.replyTo()
-                    .tell(outcome.reply(write.writes(), codec)));
+            write(
+                    under(Optional.empty(), known -> known.encode(write.writes())),
+                    false,
+                    false,
+                    outcome -> write.replyTo().tell(outcome.reply(write.writes(), codec)));
         } else if (message instanceof CallUpdate<K, V> call) {
             begin(call.interest(), update(call));
         } else if (message instanceof Decided<K, V> decided) {
@@ -211,6 +219,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             read.replyTo().tell(latest.map());
         } else if (message instanceof Attach<K, V> attach) {
             handles.add(attach.handle());
+            attach.handle().onNode(services.resources().heldLocks());
             attach.handle().onAttached(codec, timeout, Callbacks.of(getContext().getSystem()), answers);
             attach.handle().pending().shareMemory(services.budget().calls());
             attach.handle().show(latest.map());
@@ -262,6 +271,15 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         interest.onAbandoned(() -> self.tell(new Withdraw<>(expiry)));
     }
 
+    private LockScope scopeOf(final Optional<LockScope> ofCaller) {
+        return ofCaller.orElseGet(services.resources().heldLocks()::scope);
+    }
+
+    private Function<EntryCodec<K, V>, EncodedWrites> under(
+            final Optional<LockScope> scope, final Function<EntryCodec<K, V>, EncodedWrites> writes) {
+        return known -> writes.apply(known).under(scopeOf(scope));
+    }
+
     /** Returns what ends the patience of the call, as do the next three methods. */
     private Runnable write(
             final Function<EntryCodec<K, V>, EncodedWrites> writes,
@@ -298,6 +316,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private Runnable update(final CallUpdate<K, V> call) {
+        final LockScope scope = scopeOf(call.scope());
         final EncodedKey key;
         try {
             key = call.key().get();
@@ -305,7 +324,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             call.update().onNotDone(Refusals.of(e));
             return () -> {};
         }
-        return gate.follow(onAnswered -> updates.add(key, call.update(), onAnswered));
+        return gate.follow(onAnswered -> updates.add(key, scope, call.update(), onAnswered));
     }
 
     private Runnable readInOrder(final Consumer<ReadReply<K, V>> client) {

@@ -4,6 +4,8 @@
  */
 package io.totemic.map;
 
+import io.totemic.calls.HeldLocks;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
 import io.totemic.calls.ServiceEnd;
@@ -36,6 +38,10 @@ final class MapCalls<K, V> {
     private final Runnable onClose;
     private final Listeners<K, V> listeners = new Listeners<>(pending);
     private volatile Duration timeout;
+
+    /** Empty while only the actor knows the node. */
+    private volatile Optional<HeldLocks> locks = Optional.empty();
+
     private volatile Consumer<Snapshot<?, ?>> follower = map -> {};
 
     /** The answer to the last leased read; null if the map has changed since. */
@@ -60,6 +66,15 @@ final class MapCalls<K, V> {
         codec = ofActor;
         timeout = ofMap;
         pending.callBackOn(callbacks, answers);
+    }
+
+    void onNode(final HeldLocks ofNode) {
+        locks = Optional.of(ofNode);
+    }
+
+    /** The locks under which a call is made now. The actor may get to the call long after they are lost. */
+    Optional<LockScope> scope() {
+        return locks.map(HeldLocks::scope);
     }
 
     void serveReadsFrom(final Snapshot<K, V> map, final BooleanSupplier isLatest) {
@@ -202,6 +217,7 @@ final class MapCalls<K, V> {
                 call -> actor.tell(new MapSignal.CallWrite<K, V>(
                         encoded == null ? encode : known -> encoded,
                         false,
+                        scope(),
                         call.reply(),
                         outcome -> call.answer(() -> result.apply(outcome)))));
     }
@@ -220,8 +236,8 @@ final class MapCalls<K, V> {
             return pending.call(
                     0,
                     Refusals.<Entry<V>>fallback(Reason.UNKNOWN),
-                    call -> actor.tell(
-                            new MapSignal.CallUpdate<>(encoded, call.reply(), new Update<>(call, decide, null))));
+                    call -> actor.tell(new MapSignal.CallUpdate<>(
+                            encoded, scope(), call.reply(), new Update<>(call, decide, null))));
         });
     }
 

@@ -9,6 +9,8 @@ import io.totemic.UnreadableMessageException;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Fence;
+import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
@@ -42,26 +44,34 @@ import java.util.function.UnaryOperator;
  *          then hints, unless there are none
  * hints    flags u8 (1 former entry wanted, 2 canonical keys, 4 turn), spare ticks u8, for a turn ticket i64 and ms i32
  * tick     u8 = 2, number i64
+ * fenced   u8 = 3, fence, then a write without its first byte
+ * fence    name bytes, token as a version; a token of zeros removes the fence
  *
  * written  u8 = 1, version, if the former entry is known u8 = 1, and stored if there was one
  * unmet    u8 = 2, index of the change i32, stored if there is an entry
  * full     u8 = 3, bytes i64
  * ticked   u8 = 4, is next u8
+ * stale    u8 = 5, latest token as a version
  *
  * state    tick i64, entries: key bytes, stored
  * </pre>
+ *
+ * <p>A state that has fences has format 2, with their number i32 and each fence after the tick.
  *
  * <p>Older builds ignore what follows the changes of a write, and what follows the version in a result.
  */
 final class MapCodecs {
 
     private static final byte FORMAT = 1;
+    private static final byte FORMAT_WITH_FENCES = 2;
     private static final byte WRITE = 1;
     private static final byte TICK = 2;
+    private static final byte FENCED = 3;
     private static final byte WRITTEN = 1;
     private static final byte UNMET = 2;
     private static final byte FULL = 3;
     private static final byte TICKED = 4;
+    private static final byte STALE = 5;
 
     private static final int WANTS_FORMER = 1;
     private static final int CANONICAL_KEYS = 2;
@@ -133,10 +143,11 @@ final class MapCodecs {
             length +=
                     change.value() == null ? 0 : Integer.BYTES + change.value().length();
         }
-        final ByteBuffer buffer = allocate(length)
-                .put(WRITE)
-                .putLong(write.limitBytes())
-                .putInt(write.changes().size());
+        final Fence fence = write.fence();
+        final ByteBuffer buffer = fence == null
+                ? allocate(length).put(WRITE)
+                : putFence(allocate(length + lengthOf(fence)).put(FENCED), fence);
+        buffer.putLong(write.limitBytes()).putInt(write.changes().size());
         for (final Change change : write.changes()) {
             final Place version = change.condition().version();
             buffer.put((byte) ACTIONS.indexOf(change.action()))
@@ -149,6 +160,16 @@ final class MapCodecs {
             }
         }
         putHints(buffer, write.hints());
+        return buffer;
+    }
+
+    private static int lengthOf(final Fence fence) {
+        return Integer.BYTES + fence.name().length() + VERSION_BYTES;
+    }
+
+    private static ByteBuffer putFence(final ByteBuffer buffer, final Fence fence) {
+        putBytes(buffer, fence.name());
+        putVersion(buffer, fence.token());
         return buffer;
     }
 
@@ -185,9 +206,10 @@ final class MapCodecs {
         if (type == TICK) {
             return new MapCommand.Tick(buffer.getLong());
         }
-        if (type != WRITE) {
-            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1 or 2", null);
+        if (type != WRITE && type != FENCED) {
+            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1..3", null);
         }
+        final Fence fence = type == FENCED ? new Fence(getBytes(buffer), getVersion(buffer)) : null;
         final long limitBytes = buffer.getLong();
         final List<Change> changes = new ArrayList<>();
         for (int left = buffer.getInt(); left > 0; left--) {
@@ -209,7 +231,7 @@ final class MapCodecs {
                     ticks,
                     isOwned));
         }
-        return new MapCommand.Write(changes, limitBytes, getHints(buffer));
+        return new MapCommand.Write(changes, limitBytes, getHints(buffer), fence);
     }
 
     private static ByteBuffer encodeResult(final MapResult result) {
@@ -225,6 +247,11 @@ final class MapCodecs {
         }
         if (result instanceof MapResult.Full full) {
             return allocate(1 + Long.BYTES).put(FULL).putLong(full.bytes());
+        }
+        if (result instanceof MapResult.Stale stale) {
+            final ByteBuffer buffer = allocate(1 + VERSION_BYTES).put(STALE);
+            putVersion(buffer, stale.latest());
+            return buffer;
         }
         if (result instanceof MapResult.Ticked ticked) {
             return allocate(2).put(TICKED).put((byte) (ticked.isNext() ? 1 : 0));
@@ -256,14 +283,15 @@ final class MapCodecs {
             case UNMET -> new MapResult.Unmet(buffer.getInt(), buffer.hasRemaining() ? getStored(buffer) : null);
             case FULL -> new MapResult.Full(buffer.getLong());
             case TICKED -> new MapResult.Ticked(buffer.get() != 0);
-            default -> throw new UnreadableMessageException("the type of a result of a map must be 1..4", null);
+            case STALE -> new MapResult.Stale(getVersion(buffer));
+            default -> throw new UnreadableMessageException("the type of a result of a map must be 1..5", null);
         };
     }
 
     /** Encodes and decodes entry by entry. */
     private record States(UnaryOperator<MapState> finish) implements StreamingCodec<MapState> {
 
-        /** Exact, without the header. */
+        /** Exact, without the header and the fences. */
         @Override
         public long estimatedBytes(final MapState state) {
             return state.contentBytes() + (long) state.entries().size() * (Integer.BYTES + STORED_BYTES);
@@ -278,8 +306,38 @@ final class MapCodecs {
         public ByteSource write(final MapState state) {
             final Iterator<Map.Entry<Bytes, Stored>> entries =
                     state.entries().entrySet().iterator();
-            return ByteSource.of(allocate(Long.BYTES).putLong(state.tick()).array())
+            return ByteSource.of(headerOf(state))
                     .followedBy(ByteSource.of(Math.toIntExact(estimatedBytes(state)), () -> bytesOf(entries.next())));
+        }
+
+        /** Older builds can read a state for as long as it has no fences. */
+        private static byte[] headerOf(final MapState state) {
+            final List<Fence> fences = state.fences().tokens().entrySet().stream()
+                    .map(each -> new Fence(each.getKey(), each.getValue()))
+                    .toList();
+            if (fences.isEmpty()) {
+                return allocate(Long.BYTES).putLong(state.tick()).array();
+            }
+            final ByteBuffer buffer = ByteBuffer.allocate(1
+                    + Long.BYTES
+                    + Integer.BYTES
+                    + fences.stream().mapToInt(MapCodecs::lengthOf).sum());
+            buffer.put(FORMAT_WITH_FENCES).putLong(state.tick()).putInt(fences.size());
+            fences.forEach(fence -> putFence(buffer, fence));
+            return buffer.array();
+        }
+
+        private static Fences readFences(final ByteSource bytes) {
+            Fences fences = Fences.NONE;
+            for (int left = bytes.takeInt(); left > 0; left--) {
+                final Fence fence = new Fence(
+                        Bytes.of(bytes.take(bytes.takeInt())), getVersion(ByteBuffer.wrap(bytes.take(VERSION_BYTES))));
+                if (fences.tokens().containsKey(fence.name())) {
+                    throw new IllegalArgumentException("it has a fence twice");
+                }
+                fences = fences.after(fence);
+            }
+            return fences;
         }
 
         private static byte[] bytesOf(final Map.Entry<Bytes, Stored> entry) {
@@ -294,15 +352,19 @@ final class MapCodecs {
         public MapState read(final ByteSource bytes) {
             final int length = bytes.remainingBytes();
             try {
-                checkFormat(bytes.take(1)[0]);
+                final byte format = bytes.take(1)[0];
+                if (format != FORMAT && format != FORMAT_WITH_FENCES) {
+                    throw new UnreadableMessageException("its format is " + format + ", must be 1 or 2", null);
+                }
                 final long tick = ByteBuffer.wrap(bytes.take(Long.BYTES)).getLong();
+                final Fences fences = format == FORMAT ? Fences.NONE : readFences(bytes);
                 final TreeMap<Bytes, Stored> entries = new TreeMap<>();
                 while (bytes.remainingBytes() > 0) {
                     final Bytes key = Bytes.of(bytes.take(bytes.takeInt()));
                     final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
                     entries.put(key, getStored(value, ByteBuffer.wrap(bytes.take(STORED_BYTES - Integer.BYTES))));
                 }
-                return finish.apply(MapState.of(entries, tick));
+                return finish.apply(MapState.of(entries, tick).with(fences));
             } catch (final BufferUnderflowException | IllegalArgumentException e) {
                 throw new UnreadableMessageException("these " + length + " bytes are not of a map", e);
             }

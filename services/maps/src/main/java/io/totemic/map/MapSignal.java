@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.calls.LockScope;
 import io.totemic.calls.Reply;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ReadReply;
@@ -14,6 +15,7 @@ import io.totemic.map.core.MapState;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.ReplicaClient;
 import io.totemic.replicated.ReplicatedStateMachine;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,10 +26,15 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The messages that the actor of a map receives from its own parts and from its node. */
 sealed interface MapSignal<K, V> extends ReplicatedMap.Command<K, V> {
 
-    /** A caller gives up by completing {@code interest}, as in the next two messages. */
+    /**
+     * A caller gives up by completing {@code interest}, as in the next two messages.
+     *
+     * @param scope empty if the caller does not know its node yet
+     */
     record CallWrite<K, V>(
             Function<EntryCodec<K, V>, EncodedWrites> writes,
             boolean isBlocking,
+            Optional<LockScope> scope,
             Reply<?> interest,
             Consumer<WriteOutcome> client)
             implements MapSignal<K, V> {}
@@ -35,7 +42,8 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Command<K, V> {
     record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
             implements MapSignal<K, V> {}
 
-    record CallUpdate<K, V>(Supplier<EncodedKey> key, Reply<?> interest, Update<?> update) implements MapSignal<K, V> {}
+    record CallUpdate<K, V>(Supplier<EncodedKey> key, Optional<LockScope> scope, Reply<?> interest, Update<?> update)
+            implements MapSignal<K, V> {}
 
     record Decided<K, V>(Update<?> update, long number, Change change) implements MapSignal<K, V> {}
 

@@ -7,7 +7,7 @@ package io.totemic.map;
 import io.totemic.annotation.InternalApi;
 
 /** An operation of a {@link SharedMap} was not done; {@link #reason()} says whether that is certain. */
-public final class NotDoneException extends RuntimeException {
+public sealed class NotDoneException extends RuntimeException permits StaleTokenException {
 
     private static final long serialVersionUID = 1L;
 

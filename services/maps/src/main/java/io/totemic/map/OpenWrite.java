@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.budget.core.Padding;
+import io.totemic.calls.LockScope;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
 import io.totemic.map.core.ExplicitLifetime;
@@ -20,6 +21,7 @@ import io.totemic.replicated.Revisable;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
@@ -80,7 +82,20 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             changes.add(keepsLifetimes ? change : ExplicitLifetime.of(change, state));
         }
         hadGuards |= changes.addAll(guards);
-        return new MapCommand.Write(changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical));
+        return new MapCommand.Write(
+                changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical), writes.fence());
+    }
+
+    @Override
+    public LockScope scope() {
+        return writes.scope();
+    }
+
+    @Override
+    public Optional<String> refusalOn(final Observation<MapState> replica) {
+        return writes.fence() == null || replica.capabilities().has(Capability.JOINT_GUARANTEES)
+                ? Optional.empty()
+                : Optional.of("a node runs a build that knows no fences: upgrade all nodes");
     }
 
     @Override

@@ -67,7 +67,7 @@ public final class ProxyMap {
     public CompletionStage<MapResult> write(final EncodedWrites writes, final Reply<?> interest) {
         return calls.pending().callBlockingWithoutLimit(Refusals.fallback(Reason.UNKNOWN), call -> calls.actor()
                 .tell(new MapSignal.CallWrite<>(
-                        codec -> writes, false, interest, outcome -> call.answer(outcome::orThrow))));
+                        codec -> writes, false, calls.scope(), interest, outcome -> call.answer(outcome::orThrow))));
     }
 
     public CompletionStage<?> destroy(final Reply<?> interest) {

@@ -8,6 +8,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.Reply;
 import io.totemic.map.core.Bytes;
+import io.totemic.map.core.Fence;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.MapState;
 import io.totemic.payload.SerializedPayloads;
@@ -178,6 +179,20 @@ public final class RemoteMap<K, V> implements SharedMap<K, V> {
             throw new IllegalArgumentException("the timeout is " + limit + ", must not be negative");
         }
         return versionOf(blocking(limit).write(Refusals.encoded(() -> codec.encode(writes))));
+    }
+
+    @Override
+    public FencedMap<K, V> fencedBy(final String name, final Place token) {
+        return new FencedMap<>(this, this::sendFenced, name, token);
+    }
+
+    @Override
+    public CompletionStage<?> removeFence(final String name) {
+        return sendFenced(List.of(), Fence.removalOf(name));
+    }
+
+    private CompletionStage<MapResult> sendFenced(final List<Write<K, V>> writes, final Fence fence) {
+        return call(() -> store.write(codec.encode(writes).fencedBy(fence), terms()), Function.<MapResult>identity());
     }
 
     @Override

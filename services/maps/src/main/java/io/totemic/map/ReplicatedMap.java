@@ -9,6 +9,7 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.WholeSteps;
+import io.totemic.map.core.Fence;
 import io.totemic.map.core.MapResult;
 import io.totemic.replicated.Patience;
 import io.totemic.replicated.Place;
@@ -46,7 +47,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *   <li><b>Writes</b> are made in one order on all nodes, each once, and only with quorum. A write that was answered is
  *       part of every map that any node serves from then on. A write that is interrupted by a change of the ring is
  *       repeated, and not made again if it was made before. Writes of one thread are made in the order of its calls,
- *       with keys and values as they were at the call.
+ *       with keys and values as they were at the call. A write is not repeated after a lock has been lost that
+ *       this node held at the call; see also {@link #fencedBy}.
  *   <li><b>{@link #get} and {@link #read}</b> are linearizable: they see every write that was answered before they were
  *       called, on whatever node. They take one or two rotations of the token, as a write does. Reads that come
  *       together on a node share one message. See also {@link MapSettings#withLeasedReads}.
@@ -181,6 +183,7 @@ public final class ReplicatedMap<K, V> implements SharedMap<K, V>, AutoCloseable
                 services.registry().onClosing(actor.path());
                 unexpect.run();
             });
+            map.calls.onNode(services.resources().heldLocks());
             services.resources()
                     .openStates()
                     .add(group, new ProxyMap(map.calls), map.calls.pending().whenStopped());
@@ -215,7 +218,9 @@ public final class ReplicatedMap<K, V> implements SharedMap<K, V>, AutoCloseable
     /** The same, with the node and the settings of that actor. */
     public static <K, V> ReplicatedMap<K, V> of(
             final ActorRef<Command<K, V>> actor, final TotemicNode node, final MapSettings<K, V> settings) {
-        return new ReplicatedMap<>(actor, settings.codec(node), settings.patience(), () -> {});
+        final ReplicatedMap<K, V> map = new ReplicatedMap<>(actor, settings.codec(node), settings.patience(), () -> {});
+        map.calls.onNode(node.services().resources().heldLocks());
+        return map;
     }
 
     /** The actor, for {@link Command}s. */
@@ -306,6 +311,20 @@ public final class ReplicatedMap<K, V> implements SharedMap<K, V>, AutoCloseable
         final BlockingCall<K, V> call = new LocalCall<>(calls, Patience.checked(timeout));
         final EntryCodec<K, V> codec = call.codec();
         return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
+    }
+
+    @Override
+    public FencedMap<K, V> fencedBy(final String name, final Place token) {
+        return new FencedMap<>(this, this::send, name, token);
+    }
+
+    @Override
+    public CompletionStage<?> removeFence(final String name) {
+        return send(List.of(), Fence.removalOf(name));
+    }
+
+    private CompletionStage<MapResult> send(final List<Write<K, V>> writes, final Fence fence) {
+        return calls.write(known -> known.encode(writes).fencedBy(fence), WriteOutcome::orThrow);
     }
 
     private static Optional<Place> versionOf(final MapResult result) {

@@ -86,6 +86,22 @@ public interface SharedMap<K, V> extends AutoCloseable {
     Optional<Place> writeAndWait(List<Write<K, V>> writes, Duration timeout);
 
     /**
+     * This map for the holder of a lock or an office. Once a later holder has read or written through such a view with
+     * the same name, the map refuses the calls of this one. Making the view sends nothing.
+     *
+     * @param name of the fence, 1 to 1 024 bytes. Use one name for each lock, such as the key of the lock
+     * @param token the fencing token of the grant
+     * @throws IllegalArgumentException if the name is empty or too long, or the token is {@link Place#NONE}
+     */
+    FencedMap<K, V> fencedBy(String name, Place token);
+
+    /**
+     * Forgets the highest token of this fence, so that any token is accepted again. Until then, a fence counts towards
+     * the size of the map as an entry does.
+     */
+    CompletionStage<?> removeFence(String name);
+
+    /**
      * Calls the listener with the entry under this key, and again when that has changed. Calls come one at a time, on a
      * thread that may block, and only while the map serves. A slow listener skips to the latest entry.
      */

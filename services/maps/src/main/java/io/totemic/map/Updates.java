@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.calls.LockScope;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.MapSignal.Decided;
@@ -60,6 +61,7 @@ final class Updates<K, V> {
     private final class Open {
         private final long number = ++lastNumber;
         private final EncodedKey key;
+        private final LockScope scope;
         private final Update<?> update;
         private final Lane lane;
         private final Runnable onAnswered;
@@ -72,8 +74,9 @@ final class Updates<K, V> {
         /** Ends the patience of the attempt that is under way; null if there is none. */
         private Runnable attempt;
 
-        private Open(final EncodedKey key, final Update<?> update, final Runnable onAnswered) {
+        private Open(final EncodedKey key, final LockScope scope, final Update<?> update, final Runnable onAnswered) {
             this.key = key;
+            this.scope = scope;
             this.update = update;
             this.onAnswered = onAnswered;
             lane = new Lane(key.bytes(), update.kind(), update.kind() == Update.Kind.NESTED ? number : 0);
@@ -103,8 +106,8 @@ final class Updates<K, V> {
     }
 
     /** Returns what ends the patience of the call. */
-    Runnable add(final EncodedKey key, final Update<?> update, final Runnable onAnswered) {
-        final Open call = new Open(key, update, onAnswered);
+    Runnable add(final EncodedKey key, final LockScope scope, final Update<?> update, final Runnable onAnswered) {
+        final Open call = new Open(key, scope, update, onAnswered);
         final TreeMap<Long, Open> lane = lanes.computeIfAbsent(call.lane, same -> new TreeMap<>());
         open.put(call.number, call);
         lane.put(call.number, call);
@@ -207,8 +210,8 @@ final class Updates<K, V> {
     private void attempt(final Open call, final Change change) {
         final long asked = lastNumber;
         final Hints.Turn turn = call.hasClaimed ? Hints.Turn.end(call.number) : null;
-        call.attempt =
-                parts.sender.send(EncodedWrites.of(call.key, change), turn, call.update.isBlocking(), outcome -> {
+        call.attempt = parts.sender.send(
+                EncodedWrites.of(call.key, change).under(call.scope), turn, call.update.isBlocking(), outcome -> {
                     call.attempt = null;
                     if (outcome.refusal() != null) {
                         fail(call, outcome.refusal());

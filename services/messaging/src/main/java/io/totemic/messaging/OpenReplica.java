@@ -59,6 +59,11 @@ public final class OpenReplica<S, C, R> {
         return service.execute(draft).thenApply(this::resultOf);
     }
 
+    /** Executes a command that changes nothing that callers can see. */
+    public CompletionStage<R> inquire(final C command) {
+        return service.inquire(command).thenApply(this::resultOf);
+    }
+
     public CompletionStage<Void> destroy() {
         return service.destroy().thenAccept(this::requireDone);
     }

@@ -145,7 +145,7 @@ public final class ProxyQueue implements QueueStore {
     /** Reads after an empty command, which unlike a read is repeated through a change of the ring. */
     @Override
     public CompletionStage<Survey> survey(final String deadAfter) {
-        return replica.execute(Draft.of(new QueueCommand.Settle(List.of()))).thenApply(applied -> {
+        return replica.inquire(new QueueCommand.Settle(List.of())).thenApply(applied -> {
             final JobTable jobs = replica.latest().orElseThrow().view().state().jobs();
             return new Survey(QueueMachine.countsOf(jobs), deadAfter == null ? List.of() : deadAfter(jobs, deadAfter));
         });

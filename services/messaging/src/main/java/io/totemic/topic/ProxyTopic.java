@@ -147,7 +147,7 @@ public final class ProxyTopic implements TopicStore {
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
         final AtomicReference<Place> confirmed = new AtomicReference<>();
-        return execute(new Draft<>((long) key.length() + value.length(), false, (state, spareTicks) -> {
+        return placeOf(replica.execute(new Draft<>((long) key.length() + value.length(), false, (state, spareTicks) -> {
             confirmed.compareAndSet(null, state.last());
             final long paddingBytes = services.budget().bytesOf(state.log().padding());
             final boolean mayConfirm =
@@ -157,16 +157,16 @@ public final class ProxyTopic implements TopicStore {
                     value,
                     limit(Retention.BYTES_MAX).forWrite(paddingBytes),
                     mayConfirm ? confirmed.get() : Place.NONE);
-        }));
+        })));
     }
 
     @Override
     public CompletionStage<Place> lastPlace() {
-        return execute(Draft.of(new TopicCommand.FindEnd()));
+        return placeOf(replica.inquire(new TopicCommand.FindEnd()));
     }
 
-    private CompletionStage<Place> execute(final Draft<TopicState, TopicCommand> draft) {
-        return replica.execute(draft).thenApply(result -> {
+    private CompletionStage<Place> placeOf(final CompletionStage<TopicResult> outcome) {
+        return outcome.thenApply(result -> {
             if (result instanceof TopicResult.Full full) {
                 throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes()));
             }

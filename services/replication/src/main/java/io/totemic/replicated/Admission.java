@@ -5,6 +5,8 @@
 package io.totemic.replicated;
 
 import io.totemic.UnsendableMessageException;
+import io.totemic.calls.HeldLocks;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.ReplicaSignal.CallExecute;
@@ -22,6 +24,7 @@ import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Standing;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -35,6 +38,11 @@ final class Admission<S, C, R> {
     private final Clients<S, R> clients;
     private final ReplicaEffect.Handler handler;
     private final Effects<ReplicaEffect> effects = new Effects<>();
+    private final HeldLocks locks;
+
+    /** The scopes of the commands that actors have sent straight to the replica, and that have no answer yet. */
+    private final Map<Long, LockScope> scopes = new TreeMap<>();
+
     private Optional<ServiceEnd> ended = Optional.empty();
 
     Admission(
@@ -42,7 +50,9 @@ final class Admission<S, C, R> {
             final ReplicationSettings<S, C> settings,
             final Replica core,
             final Clients<S, R> clients,
-            final ReplicaEffect.Handler handler) {
+            final ReplicaEffect.Handler handler,
+            final HeldLocks locks) {
+        this.locks = locks;
         this.self = self;
         this.settings = settings;
         this.core = core;
@@ -55,9 +65,11 @@ final class Admission<S, C, R> {
         ended = Optional.of(reason);
     }
 
-    /** Whether requests are open that must not overtake each other. */
-    boolean isInSeries() {
-        return clients.line().hasUnanswered();
+    /** Whether requests are open that must not wait for a round: they would overtake others, or outlive their locks. */
+    boolean forbidsWaiting() {
+        return clients.line().hasUnanswered()
+                || (core.standing() != Standing.SERVING
+                        && scopes.values().stream().anyMatch(scope -> scope.standing() != LockScope.Standing.SAFE));
     }
 
     /** Handles the message if it is a call. */
@@ -107,7 +119,14 @@ final class Admission<S, C, R> {
 
     private void execute(final C command, final Consumer<Answer<R>> client) {
         final long request = core.nextRequest();
-        clients.addCommand(request, client);
+        final LockScope scope = locks.scope();
+        if (!scope.holdings().isEmpty()) {
+            scopes.put(request, scope);
+        }
+        clients.addCommand(request, answer -> {
+            scopes.remove(request);
+            client.accept(answer);
+        });
         gather();
         submit(request, command);
     }

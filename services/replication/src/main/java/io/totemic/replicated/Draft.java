@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import java.util.function.Consumer;
 
@@ -30,7 +31,7 @@ public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker) {
     }
 
     /** Adds the command to those of this node, and returns its number. The caller bounds how many there are. */
-    <R> long addTo(final ReplicaClient<S, C, R> replica, final Consumer<Answer<R>> client) {
+    <R> long addTo(final ReplicaClient<S, C, R> replica, final LockScope scope, final Consumer<Answer<R>> client) {
         final int spareTicks = isTimed ? replica.ticks().beforeTimedWrite() : 0;
         final Runnable onAnswered = isTimed ? replica.ticks().measure() : () -> {};
         return replica.add(new Request<>() {
@@ -48,6 +49,11 @@ public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker) {
             @Override
             public long bytes() {
                 return bytes;
+            }
+
+            @Override
+            public LockScope scope() {
+                return scope;
             }
 
             @Override

@@ -4,6 +4,8 @@
  */
 package io.totemic.replicated;
 
+import io.totemic.calls.LockScope;
+import io.totemic.protocol.RareBranch;
 import io.totemic.replicated.RepeatableMachine.Numbered;
 import io.totemic.replicated.RepeatableMachine.Result;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -38,6 +40,15 @@ final class PendingCommand<S, C, R> {
         final long room = Revisable.REVISIONS_MAX;
         return new Numbered<>(
                 client, number * room + revision, firstOpen * room, mayBeExecuted, request.command(replica));
+    }
+
+    /** What the caller is told if no further attempt may be made; empty if one may. */
+    Optional<Answer<R>> refusalOn(final Observation<S> replica, final LockScope.Standing locks) {
+        if (locks == LockScope.Standing.LOST) {
+            RareBranch.WRITE_OUTLIVES_ITS_LOCK.reach();
+            return Optional.of(mayBeExecuted ? new Unknown<>(LockScope.LOST) : new TryAgain<>(LockScope.LOST));
+        }
+        return request.refusalOn(replica).map(why -> mayBeExecuted ? new Unknown<>(why) : new Refused<>(why));
     }
 
     /** Whether later calls must wait for the answer to the last attempt. */

@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.budget.StateBudget;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
+import io.totemic.calls.HeldLocks;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.replicated.ReplicaSignal.Attach;
@@ -51,6 +52,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     private final List<Attach<S, C, R>> handles = new ArrayList<>();
     private final ReplicatedType<S, C, R> type;
     private final StateBudget budget;
+    private final HeldLocks locks;
     private final CallbackBatches answers;
     private View<S> view;
     private Optional<Observation<S>> observed = Optional.empty();
@@ -70,6 +72,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         super(context);
         this.type = type;
         budget = node.services().budget();
+        locks = node.services().resources().heldLocks();
         audience = new Audience<>(context);
         answers = CallbackBatches.of(context.getSystem());
         view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
@@ -116,10 +119,10 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             if (execute.command() == null) {
                 execute.replyTo().tell(new Refused<>("the command is null"));
             } else {
-                client.add(Request.of(execute.command(), execute.replyTo()::tell));
+                client.add(Request.of(execute.command(), locks.scope(), execute.replyTo()::tell));
             }
         } else if (message instanceof CallExecute<S, C, R> call) {
-            client.add(Request.of(call.command(), call.client()));
+            client.add(Request.of(call.command(), locks.scope(), call.client()));
         } else if (message instanceof ForClient<S, C, R> wrapped) {
             client.on(wrapped.signal());
         } else if (message instanceof ReadOrdered<S, C, R> read) {
@@ -132,7 +135,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             executeIfRoom(call);
         } else if (message instanceof ReplicaSignal.CallDraft<S, C, R> call) {
             final ActorRef<Command<S, C, R>> self = getContext().getSelf();
-            final long number = call.draft().addTo(client, call.client());
+            final long number = call.draft().addTo(client, call.scope(), call.client());
             call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
         } else if (message instanceof ReplicaSignal.Abandoned<S, C, R> abandoned) {
             client.expire(abandoned.call());
@@ -162,7 +165,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             return;
         }
         growthBytes += call.bytes();
-        client.add(new Request.Fixed<>(call.command(), call.bytes(), true, answer -> {
+        client.add(new Request.Fixed<>(call.command(), call.bytes(), true, call.scope(), answer -> {
             growthBytes -= call.bytes();
             call.client().accept(answer);
         }));

@@ -186,7 +186,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
         local = new LocalState<>(machine, settings, clients, snapshots, memory, report, log);
         handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
-        admission = new Admission<>(self, settings, core, clients, this);
+        admission = new Admission<>(
+                self, settings, core, clients, this, services.resources().heldLocks());
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.
         needsPrimary = StatePolicy.of(newLife).needsPrimaryRing() || usage == Usage.LEASED_READS;
@@ -333,7 +334,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             throw new IllegalStateException("joined group " + joined.group().name() + " twice");
         }
         recovery.resume(effects);
-        if (admission.isInSeries()) {
+        if (admission.forbidsWaiting()) {
             core.withdrawWaiting(effects);
         }
     }

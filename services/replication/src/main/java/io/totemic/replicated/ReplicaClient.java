@@ -7,9 +7,11 @@ package io.totemic.replicated;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.SendCredit;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.protocol.RareBranch;
 import io.totemic.replicated.RepeatableMachine.Numbered;
 import io.totemic.replicated.RepeatableMachine.Remembered;
 import io.totemic.replicated.RepeatableMachine.Result;
@@ -418,18 +420,46 @@ public final class ReplicaClient<S, C, R> {
         }
     }
 
+    /** Most calls that wait together have the same scope, which may have many locks. */
+    private static final class ScopeCheck {
+        private LockScope last = LockScope.NONE;
+        private LockScope.Standing standing = LockScope.Standing.SAFE;
+
+        @SuppressWarnings("ReferenceEquality") // an equal scope is only checked once more
+        LockScope.Standing standingOf(final LockScope scope) {
+            if (scope != last) {
+                last = scope;
+                standing = scope.standing();
+            }
+            return standing;
+        }
+    }
+
     /** Returns false if a command waits for credit. */
     private boolean sendCommands(final long last) {
         if (calls.isEmpty() || !isServing() || lacksName()) {
             return true;
         }
         boolean hasCredit = true;
+        final ScopeCheck scopes = new ScopeCheck();
+        final Map<Long, Answer<R>> unsendable = new TreeMap<>();
         final long firstOpen = calls.firstKey();
         final List<Map.Entry<Long, Numbered<C>>> commands = new ArrayList<>();
         for (final var next : calls.tailMap(sentUpTo, false).entrySet()) {
             final PendingCommand<S, C, R> call = next.getValue();
             if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last || call.request.isHeld()) {
                 break;
+            }
+            final LockScope.Standing locks = scopes.standingOf(call.request.scope());
+            if (locks == LockScope.Standing.IN_DOUBT) {
+                RareBranch.WRITE_AWAITS_ITS_LOCK.reach();
+                later(Task.RESUME, PAUSE);
+                break;
+            }
+            final Optional<Answer<R>> refusal = call.refusalOn(latest, locks);
+            if (refusal.isPresent()) {
+                unsendable.put(next.getKey(), refusal.get());
+                continue;
             }
             final long wanted = call.bytesIn(latest.view().state());
             hasCredit = takeCredit(wanted);
@@ -445,6 +475,7 @@ public final class ReplicaClient<S, C, R> {
         if (!commands.isEmpty()) {
             replica.tell(new CallInOrder<>(series, commands));
         }
+        unsendable.forEach((number, answer) -> giveUp(number, answer, answer));
         return hasCredit;
     }
 

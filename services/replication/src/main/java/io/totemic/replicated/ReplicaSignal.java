@@ -5,6 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.ByteGroup;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.Reply;
 import io.totemic.calls.ServiceEnd;
@@ -113,9 +114,10 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S
     record Attach<S, C, R>(PendingCalls calls, Consumer<ServiceEnd> close, Consumer<Observation<S>> observer)
             implements ReplicaSignal<S, C, R> {}
 
-    record CallGrowing<S, C, R>(C command, long bytes, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
+    record CallGrowing<S, C, R>(C command, long bytes, LockScope scope, Consumer<Answer<R>> client)
+            implements ReplicaSignal<S, C, R> {}
 
-    record CallDraft<S, C, R>(Draft<S, C> draft, Reply<?> interest, Consumer<Answer<R>> client)
+    record CallDraft<S, C, R>(Draft<S, C> draft, LockScope scope, Reply<?> interest, Consumer<Answer<R>> client)
             implements ReplicaSignal<S, C, R> {}
 
     record Abandoned<S, C, R>(long call) implements ReplicaSignal<S, C, R> {}

@@ -6,6 +6,8 @@ package io.totemic.replicated;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.HeldLocks;
+import io.totemic.calls.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.Reply;
@@ -33,6 +35,7 @@ public final class ReplicatedService<S, C, R> {
     private final ActorRef<Command<S, C, R>> actor;
     private final PendingCalls calls = new PendingCalls();
     private final Runnable onClose;
+    private final HeldLocks locks;
 
     /** Starts the replica of this node, which is not ready until that replica serves. */
     public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type) {
@@ -43,6 +46,7 @@ public final class ReplicatedService<S, C, R> {
     public ReplicatedService(
             final TotemicNode node, final ReplicatedType<S, C, R> type, final Consumer<Observation<S>> observer) {
         final NodeServices services = node.services();
+        locks = services.resources().heldLocks();
         final Runnable unexpect = services.registry().expect(type.group());
         actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
         onClose = () -> {
@@ -62,12 +66,23 @@ public final class ReplicatedService<S, C, R> {
     public CompletionStage<Answer<R>> execute(final C command, final long growthBytes) {
         Objects.requireNonNull(command, "command");
         final long bytes = Math.max(0, growthBytes);
-        return call(bytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, bytes, client));
+        return call(
+                bytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, bytes, locks.scope(), client));
     }
 
     /** The same for a command that carries its own limit. A caller who gives up withdraws it, unless it was sent. */
     public CompletionStage<Answer<R>> execute(final Draft<S, C> draft) {
-        return call(draft.bytes(), (interest, client) -> new ReplicaSignal.CallDraft<>(draft, interest, client));
+        return call(
+                draft.bytes(),
+                (interest, client) -> new ReplicaSignal.CallDraft<>(draft, locks.scope(), interest, client));
+    }
+
+    /** The same for a command that only finds something out, and so may outlive a lock of this node. */
+    public CompletionStage<Answer<R>> inquire(final C command) {
+        return call(
+                0,
+                (interest, client) ->
+                        new ReplicaSignal.CallDraft<>(Draft.of(command), LockScope.NONE, interest, client));
     }
 
     /**
@@ -75,7 +90,7 @@ public final class ReplicatedService<S, C, R> {
      * the actor, and hears nothing if that has stopped.
      */
     public void submit(final Draft<S, C> draft, final Consumer<Answer<R>> client) {
-        actor.tell(new ReplicaSignal.CallDraft<>(draft, new Reply<>(), client));
+        actor.tell(new ReplicaSignal.CallDraft<>(draft, LockScope.NONE, new Reply<>(), client));
     }
 
     public boolean isClosed() {

@@ -5,7 +5,9 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A command for a {@link ReplicaClient}, and who waits for its answer. Called by the actor of the service. */
@@ -32,13 +34,23 @@ public interface Request<S, C, R> {
         return false;
     }
 
+    /** The locks under which the application has made this call. Commands of the service itself have none. */
+    default LockScope scope() {
+        return LockScope.NONE;
+    }
+
+    /** Why the command cannot be sent to the members that this replica has now; empty if it can. */
+    default Optional<String> refusalOn(final Observation<S> replica) {
+        return Optional.empty();
+    }
+
     /** Whether the command is not to be sent yet, and later ones wait for it. */
     default boolean isHeld() {
         return false;
     }
 
     /** A command that is always the same. */
-    record Fixed<S, C, R>(C command, long bytes, boolean isAdmitted, Consumer<Answer<R>> client)
+    record Fixed<S, C, R>(C command, long bytes, boolean isAdmitted, LockScope scope, Consumer<Answer<R>> client)
             implements Request<S, C, R> {
         @Override
         public C command(final Observation<S> replica) {
@@ -51,7 +63,12 @@ public interface Request<S, C, R> {
         }
     }
 
+    /** A command of the service itself. */
     static <S, C, R> Request<S, C, R> of(final C command, final Consumer<Answer<R>> client) {
-        return new Fixed<>(command, 0, false, client);
+        return of(command, LockScope.NONE, client);
+    }
+
+    static <S, C, R> Request<S, C, R> of(final C command, final LockScope scope, final Consumer<Answer<R>> client) {
+        return new Fixed<>(command, 0, false, scope, client);
     }
 }

@@ -11,6 +11,7 @@ import io.totemic.fuzz.FuzzTarget;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Fence;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
@@ -49,6 +50,9 @@ public final class MapTargets {
             MapSettings.LIMIT_BYTES,
             new Hints(true, false, 1, new Hints.Turn(3, 1_000)));
 
+    private static final MapCommand.Write FENCED =
+            new MapCommand.Write(HINTED.changes(), MapSettings.LIMIT_BYTES, Hints.NONE, Fence.of("lock", VERSION));
+
     /** In this map, keys that begin with the same byte are equal. */
     private static final MapState STATE = MapState.EMPTY
             .indexedBy(key -> key.length() == 0 ? key : bytes(key.content()[0]))
@@ -61,7 +65,7 @@ public final class MapTargets {
     public static FuzzTarget commands() {
         return new CodecTarget<>(
                 MapCodecs.COMMANDS,
-                List.of(FIRST, SECOND, new MapCommand.Tick(1), HINTED),
+                List.of(FIRST, SECOND, new MapCommand.Tick(1), HINTED, FENCED),
                 command -> apply(STATE, command));
     }
 
@@ -73,6 +77,7 @@ public final class MapTargets {
                         new MapResult.Written(VERSION),
                         new MapResult.Unmet(1, STATE.entries().get(bytes(2))),
                         new MapResult.Full(1_000),
+                        new MapResult.Stale(VERSION),
                         new MapResult.Ticked(true),
                         new MapResult.Written(VERSION, true, STATE.entries().get(bytes(2)))),
                 result -> {});
@@ -80,7 +85,13 @@ public final class MapTargets {
 
     /** Whole maps. */
     public static FuzzTarget states() {
-        return new CodecTarget<>(MapCodecs.STATES, List.of(MapState.EMPTY, STATE), state -> apply(state, SECOND));
+        return new CodecTarget<>(
+                MapCodecs.STATES,
+                List.of(
+                        MapState.EMPTY,
+                        STATE,
+                        STATE.write(FENCED, WRITER, PLACE).state()),
+                state -> apply(state, SECOND));
     }
 
     /** Commands with the numbers that make them safe to repeat. */

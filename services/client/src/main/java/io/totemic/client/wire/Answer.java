@@ -32,6 +32,7 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.Entries.class, name = "entries"),
     @JsonSubTypes.Type(value = Answer.Written.class, name = "written"),
     @JsonSubTypes.Type(value = Answer.Unmet.class, name = "unmet"),
+    @JsonSubTypes.Type(value = Answer.StaleToken.class, name = "stale-token"),
     @JsonSubTypes.Type(value = Answer.AtPlace.class, name = "place"),
     @JsonSubTypes.Type(value = Answer.Events.class, name = "events"),
     @JsonSubTypes.Type(value = Answer.Effect.class, name = "effect"),
@@ -48,7 +49,8 @@ public sealed interface Answer {
 
     record NotDone(Reason reason, String explanation) implements Answer {}
 
-    record SessionOpened(String session, long node, long timeoutMs) implements Answer {}
+    /** With {@code guardsWrites}, calls that change a queue or a topic may name the session too. */
+    record SessionOpened(String session, long node, long timeoutMs, boolean guardsWrites) implements Answer {}
 
     /** Nothing was done, because this node does not know the session. */
     record SessionEnded() implements Answer {}
@@ -102,6 +104,9 @@ public sealed interface Answer {
             return current == null ? 0 : current.bytes();
         }
     }
+
+    /** Nothing was changed, because the fence of the write has seen this later token. */
+    record StaleToken(Place latest) implements Answer {}
 
     record AtPlace(Place place) implements Answer {}
 

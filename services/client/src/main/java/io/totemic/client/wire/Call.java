@@ -10,6 +10,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.core.Bytes;
+import io.totemic.map.core.Fence;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.core.Ending;
 import io.totemic.queue.core.NewJob;
@@ -69,6 +70,11 @@ public sealed interface Call {
 
         /** Whether the outcome is unknown if the state does not answer. */
         boolean mayChange();
+
+        /** The session with which the call ends; null if it has none. */
+        default String session() {
+            return null;
+        }
     }
 
     sealed interface ToMap extends ToState {
@@ -172,7 +178,8 @@ public sealed interface Call {
             String session,
             List<Edit> changes,
             boolean returnFormer,
-            boolean allSpellings)
+            boolean allSpellings,
+            FenceField fence)
             implements ToMap {
         public Write {
             Limits.checkMap(map);
@@ -182,6 +189,29 @@ public sealed interface Call {
             Limits.require(
                     session != null || changes.stream().noneMatch(Edit::ephemeral),
                     "an ephemeral entry needs a session");
+        }
+    }
+
+    /** The fence of a {@link Write}: either the token of the caller, or the wish to forget the fence. */
+    record FenceField(String name, Place token, Boolean remove) {
+        public FenceField {
+            Limits.require(name != null, "name is missing");
+            Limits.require((token != null) != Boolean.TRUE.equals(remove), "give either a token, or remove");
+            final var unused = token == null ? Fence.removalOf(name) : Fence.of(name, token);
+        }
+
+        /** Null for null. */
+        public static FenceField of(final Fence fence) {
+            if (fence == null) {
+                return null;
+            }
+            return fence.isRemoval()
+                    ? new FenceField(fence.text(), null, true)
+                    : new FenceField(fence.text(), fence.token(), null);
+        }
+
+        public Fence toFence() {
+            return token == null ? Fence.removalOf(name) : Fence.of(name, token);
         }
     }
 
@@ -205,7 +235,8 @@ public sealed interface Call {
 
     record Unwatch(String session, long id) implements InSession {}
 
-    record Publish(String topic, boolean create, Long timeoutMs, String key, Bytes value) implements ToTopic {
+    record Publish(String topic, boolean create, Long timeoutMs, String session, String key, Bytes value)
+            implements ToTopic {
         public Publish {
             StateName.Kind.TOPIC.check(topic);
             key = Limits.checkedEventKey(key);
@@ -257,6 +288,7 @@ public sealed interface Call {
             String queue,
             boolean create,
             Long timeoutMs,
+            String session,
             String id,
             Bytes value,
             int delaySeconds,
@@ -273,14 +305,14 @@ public sealed interface Call {
         }
     }
 
-    record CancelJob(String queue, boolean create, Long timeoutMs, String id) implements ToQueue {
+    record CancelJob(String queue, boolean create, Long timeoutMs, String session, String id) implements ToQueue {
         public CancelJob {
             StateName.Kind.QUEUE.check(queue);
             Limits.require(id != null, "id is missing");
         }
     }
 
-    record RetryJob(String queue, boolean create, Long timeoutMs, String id) implements ToQueue {
+    record RetryJob(String queue, boolean create, Long timeoutMs, String session, String id) implements ToQueue {
         public RetryJob {
             StateName.Kind.QUEUE.check(queue);
             Limits.require(id != null, "id is missing");

@@ -14,8 +14,14 @@ public sealed interface MapCommand {
      *
      * @param limitBytes the map may not grow beyond it. It is part of the command so that replicas with different
      *     settings, as in a rolling update, decide the same
+     * @param fence null if the write carries no fencing token. Needs capability 37
      */
-    record Write(List<Change> changes, long limitBytes, Hints hints) implements MapCommand {
+    record Write(List<Change> changes, long limitBytes, Hints hints, Fence fence) implements MapCommand {
+        /** Without a fence. */
+        public Write(final List<Change> changes, final long limitBytes, final Hints hints) {
+            this(changes, limitBytes, hints, null);
+        }
+
         /** Without hints. */
         public Write(final List<Change> changes, final long limitBytes) {
             this(changes, limitBytes, Hints.NONE);

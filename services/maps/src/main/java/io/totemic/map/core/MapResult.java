@@ -34,6 +34,13 @@ public sealed interface MapResult {
     record Unmet(int change, Stored current) implements MapResult {}
 
     /**
+     * Nothing was changed, because the fence of the write has seen a later token.
+     *
+     * @param latest that token
+     */
+    record Stale(Place latest) implements MapResult {}
+
+    /**
      * Nothing was changed, because the map would be too large.
      *
      * @param bytes size of the map after the changes

@@ -6,6 +6,7 @@ package io.totemic.map.core;
 
 import io.totemic.budget.core.Padding;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.Starts;
@@ -32,7 +33,14 @@ public final class MapState implements Timed {
 
     /** A map without entries, before the first tick. */
     public static final MapState EMPTY = new MapState(
-            EntryTree.EMPTY, TreePSet.empty(), TreePSet.empty(), 0, Padding.NONE, 0, Notes.of(Spellings.NONE));
+            EntryTree.EMPTY,
+            TreePSet.empty(),
+            TreePSet.empty(),
+            0,
+            Padding.NONE,
+            0,
+            Fences.NONE,
+            Notes.of(Spellings.NONE));
 
     /**
      * What an entry counts beside its key and value: about the memory that it needs. All builds must have the same
@@ -62,6 +70,7 @@ public final class MapState implements Timed {
     private final long bytes;
     private final Padding padding;
     private final long tick;
+    private final Fences fences;
     private final Notes notes;
 
     private MapState(
@@ -71,7 +80,9 @@ public final class MapState implements Timed {
             final long bytes,
             final Padding padding,
             final long tick,
+            final Fences fences,
             final Notes notes) {
+        this.fences = fences;
         this.entries = entries;
         this.endings = endings;
         this.owned = owned;
@@ -98,7 +109,7 @@ public final class MapState implements Timed {
                 owned = owned.plus(entry.getKey());
             }
         }
-        return new MapState(EntryTree.of(entries), endings, owned, bytes, padding, tick, EMPTY.notes);
+        return new MapState(EntryTree.of(entries), endings, owned, bytes, padding, tick, Fences.NONE, EMPTY.notes);
     }
 
     /**
@@ -115,7 +126,17 @@ public final class MapState implements Timed {
     }
 
     private MapState with(final Notes newNotes) {
-        return new MapState(entries, endings, owned, bytes, padding, tick, newNotes);
+        return new MapState(entries, endings, owned, bytes, padding, tick, fences, newNotes);
+    }
+
+    /** The same entries behind these fences. */
+    public MapState with(final Fences other) {
+        return new MapState(entries, endings, owned, bytes, padding, tick, other, notes);
+    }
+
+    /** The highest fencing tokens that calls have carried. */
+    public Fences fences() {
+        return fences;
     }
 
     private static long bytesOf(final Bytes key, final Stored stored) {
@@ -127,14 +148,14 @@ public final class MapState implements Timed {
         return entries;
     }
 
-    /** Size of the map: keys, values, and a constant for each entry. */
+    /** Size of the map: keys, values, and a constant for each entry and each fence. */
     public long bytes() {
-        return bytes;
+        return bytes + fences.bytes();
     }
 
     /** About the memory that the map needs. */
     public long heapBytes() {
-        return bytes + (long) LIFETIME_BYTES * (endings.size() + owned.size());
+        return bytes() + (long) LIFETIME_BYTES * (endings.size() + owned.size());
     }
 
     /** What its long keys and values waste beside {@link #heapBytes}. */
@@ -209,6 +230,27 @@ public final class MapState implements Timed {
      * @param version the place of the command
      */
     public Outcome write(final MapCommand.Write write, final GroupMember writer, final Place version) {
+        final Fence fence = write.fence();
+        if (fence == null) {
+            return change(write, writer, version);
+        }
+        if (!fences.admit(fence)) {
+            RareBranch.MAP_REFUSES_STALE_TOKEN.reach();
+            return new Outcome(this, new MapResult.Stale(fences.latest(fence.name())));
+        }
+        // A caller that finds a condition unmet has read the map, so its token is noted in any case.
+        final Outcome outcome = with(fences.after(fence)).change(write, writer, version);
+        return outcome.state.outgrows(this, write)
+                ? new Outcome(this, new MapResult.Full(outcome.state.bytes()))
+                : outcome;
+    }
+
+    /** A map that is too large already may shrink. */
+    private boolean outgrows(final MapState before, final MapCommand.Write write) {
+        return bytes() > write.limitBytes() && bytes() > before.bytes();
+    }
+
+    private Outcome change(final MapCommand.Write write, final GroupMember writer, final Place version) {
         final List<Change> changes = write.changes();
         for (int i = 0; i < changes.size(); i++) {
             if (changes.get(i).condition().kind() == Condition.Kind.ANY) {
@@ -223,9 +265,9 @@ public final class MapState implements Timed {
         for (final Change change : changes) {
             next = next.with(change, writer, version, write.hints().hasCanonicalKeys());
         }
-        // A map that is too large already may shrink.
-        if (next.bytes > write.limitBytes() && next.bytes > bytes) {
-            return new Outcome(this, new MapResult.Full(next.bytes));
+        if (next.outgrows(this, write)) {
+            RareBranch.MAP_FULL.reach();
+            return new Outcome(this, new MapResult.Full(next.bytes()));
         }
         return new Outcome(
                 next.with(next.notes.afterWrite(write, writer, version, tick)),
@@ -300,6 +342,7 @@ public final class MapState implements Timed {
                 newBytes,
                 newPadding,
                 tick,
+                fences,
                 isVisible ? notes.afterChange(key, index, newBytes) : notes);
     }
 
@@ -317,8 +360,8 @@ public final class MapState implements Timed {
         if (next.number() != tick + 1) {
             return new Outcome(this, new MapResult.Ticked(false));
         }
-        MapState left =
-                new MapState(entries, endings, owned, bytes, padding, next.number(), notes.atTick(next.number()));
+        MapState left = new MapState(
+                entries, endings, owned, bytes, padding, next.number(), fences, notes.atTick(next.number()));
         while (!left.endings.isEmpty() && left.endings.first().tick() <= next.number()) {
             final Ending ending = left.endings.first();
             final EntryTree.Slot slot = left.entries.slotOf(ending.key());
@@ -359,7 +402,10 @@ public final class MapState implements Timed {
 
     @Override
     public boolean equals(final Object other) {
-        return other instanceof MapState state && tick == state.tick && entries.equals(state.entries);
+        return other instanceof MapState state
+                && tick == state.tick
+                && entries.equals(state.entries)
+                && fences.equals(state.fences);
     }
 
     @Override

@@ -155,7 +155,7 @@ class SickNodeTest {
         }
         // The node stays while it only forwards to the sequencer. A new ring needs its data frames.
         cluster.expectMembers(cluster.all(), 1, 2, 3);
-        cluster.totemic(1).services().renewRing(cluster.view(1).ringId());
+        cluster.totemic(1).services().renewRing(cluster.view(1).ringId(), 0);
         expectKeptOut(2, Symptom.DATA_LOST, Duration.ofSeconds(12));
     }
 
