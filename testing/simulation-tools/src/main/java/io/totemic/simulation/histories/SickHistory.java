@@ -45,7 +45,7 @@ final class SickHistory implements History {
 
     private static final Duration START = Duration.ofMinutes(1);
     private static final Duration RETURN = Duration.ofMinutes(3);
-    private static final Duration LONG_FRAMES_NAMED = Duration.ofMinutes(1);
+    private static final Duration NAMED_WITHIN = Duration.ofMinutes(1);
 
     /** What else happens while the minority is sick. Each forces a new ring. */
     private enum Event {
@@ -137,10 +137,10 @@ final class SickHistory implements History {
         abandoned.ifPresent(AbandonedLock::passOn);
         service.runFor(phase);
         abandoned.flatMap(AbandonedLock::mistake).ifPresent(mistakes::add);
+        awaitName(healthy, service);
         disturb(healthy, service, phase);
         service.runFor(phase);
         checkNames(healthy);
-        checkLongFrames(healthy, service);
         story.add("healed at " + cluster.now());
         cluster.heal().start();
         if (!service.runUntil(this::isWhole, hang.plus(RETURN))) {
@@ -238,12 +238,15 @@ final class SickHistory implements History {
         }
     }
 
-    /** A node that sends no long frames of its own is found only by the next long trial. */
-    private void checkLongFrames(final NodeSet healthy, final ServiceWatch service) {
-        if (sick.size() == 1
-                && sick.containsValue(Sickness.LOST_LONG_DATA)
-                && !service.runUntil(() -> sickNodesOf(healthy.get(0)).contains(sick.firstKey()), LONG_FRAMES_NAMED)) {
-            mistakes.add("Names: node " + sick.firstKey() + " loses long frames, and is not called sick");
+    /** A node with a broken stream must be named before a new ring needs that stream. */
+    private void awaitName(final NodeSet healthy, final ServiceWatch service) {
+        if (sick.size() != 1) {
+            return;
+        }
+        final NodeId node = sick.firstKey();
+        final boolean isBroken = sick.get(node).breaksAStream() || sick.get(node) == Sickness.LOST_LONG_DATA;
+        if (isBroken && !service.runUntil(() -> sickNodesOf(healthy.get(0)).contains(node), NAMED_WITHIN)) {
+            mistakes.add("Names: node " + node + " is not called sick although one of its streams is broken");
         }
     }
 
