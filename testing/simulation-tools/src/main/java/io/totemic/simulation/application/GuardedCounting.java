@@ -4,8 +4,6 @@
  */
 package io.totemic.simulation.application;
 
-import io.totemic.map.Entry;
-import io.totemic.map.SharedMap;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,12 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The holder of a {@link Guard} reads a counter in the map, works for a moment, and writes the counter plus one. There
+ * Each instance has a {@link Holder} that increases a counter in the map while it has a {@link Guard}. There
  * must never be two holders, the {@link FencedDatabase} must accept each holder, and the {@link Counter} must be right.
  */
 final class GuardedCounting implements Workload {
-    private static final Duration WORK_MAX = Duration.ofMillis(500);
-
     /** The kinds of guard. */
     enum Kind {
         LOCK,
@@ -29,24 +25,22 @@ final class GuardedCounting implements Workload {
         ROLE
     }
 
-    /** What a holder has read, and when it is going to write. */
-    private record Turn(Place token, long value, Duration writeAt) {}
-
     private final Stage stage;
     private final Kind kind;
     private final String key;
-    private final Places revisions;
-    private final FencedDatabase database;
-    private final Counter counter;
+    private final Holder.Guarded guarded;
     private final List<Holder> holders = new ArrayList<>();
 
     GuardedCounting(final Stage stage, final Kind kind, final Places revisions) {
         this.stage = stage;
         this.kind = kind;
-        this.revisions = revisions;
         key = "the " + kind.name().toLowerCase(Locale.ROOT);
-        database = new FencedDatabase(key, stage.findings());
-        counter = new Counter("the counter of " + key, stage);
+        guarded = new Holder.Guarded(
+                key,
+                stage.isDrawn(3),
+                new Counter("the counter of " + key, stage),
+                new FencedDatabase(key, stage.findings()),
+                revisions);
     }
 
     @Override
@@ -62,7 +56,7 @@ final class GuardedCounting implements Workload {
                     case OFFICE -> new OfficeGuard(stage, instance, key);
                     case ROLE -> new RoleGuard((NodeInstance) instance, key);
                 };
-        final Holder holder = new Holder(instance, guard);
+        final Holder holder = new Holder(stage, instance, guard, guarded);
         holders.add(holder);
         return holder;
     }
@@ -70,25 +64,26 @@ final class GuardedCounting implements Workload {
     /** Also asks instances that are paused, because they could have asked just before their pause. */
     @Override
     public void checkStep() {
-        holders.removeIf(holder -> !holder.instance.isAlive());
+        holders.removeIf(holder -> !holder.instance().isAlive());
         Optional<Instance> first = Optional.empty();
         for (final Holder holder : holders) {
-            final Optional<Place> token = holder.guard.token();
+            final Optional<Place> token = holder.token();
             if (token.isPresent()) {
                 final Optional<Instance> other = first;
                 stage.findings()
                         .check(
                                 other.isEmpty(),
-                                () -> "Exclusion: " + other.orElseThrow() + " and " + holder.instance + " have " + key);
-                first = Optional.of(holder.instance);
-                database.writeAsHolder(holder.instance, token.get());
+                                () -> "Exclusion: " + other.orElseThrow() + " and " + holder.instance() + " have "
+                                        + key);
+                first = Optional.of(holder.instance());
+                guarded.database().writeAsHolder(holder.instance(), token.get());
             }
         }
     }
 
     @Override
     public Duration servedUntil() {
-        return counter.lastConfirmed();
+        return guarded.counter().lastConfirmed();
     }
 
     @Override
@@ -99,100 +94,19 @@ final class GuardedCounting implements Workload {
     /** Each holder reads the counter anyway. */
     @Override
     public CompletionStage<?> audit(final Instance reader) {
-        if (holders.stream().noneMatch(holder -> holder.isLate)) {
-            counter.endExcuse();
+        if (holders.stream().noneMatch(Holder::isLate)) {
+            guarded.counter().endExcuse();
         }
         return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public void mayHaveLost(final Duration since) {
-        counter.mayHaveLost(since);
+        guarded.counter().mayHaveLost(since);
     }
 
     @Override
     public String toString() {
         return "the work under " + key;
-    }
-
-    /** One instance, which makes one call at a time. */
-    private final class Holder implements Worker {
-        private final Instance instance;
-        private final Guard guard;
-        private final SharedMap<String, String> map;
-        private Optional<Turn> turn = Optional.empty();
-        private boolean isReading;
-        private boolean isWriting;
-        private boolean isLate;
-
-        private Holder(final Instance instance, final Guard guard) {
-            this.instance = instance;
-            this.guard = guard;
-            map = instance.map(Records.MAP);
-        }
-
-        @Override
-        public void step() {
-            if (isReading || isWriting) {
-                return;
-            }
-            if (turn.isEmpty()) {
-                guard.onIdle();
-                guard.token().ifPresent(this::read);
-            } else if (stage.now().compareTo(turn.get().writeAt) >= 0) {
-                final Turn ended = turn.get();
-                turn = Optional.empty();
-                if (database.refuses(ended.token)) {
-                    stage.findings().count("late writes that the database has refused");
-                }
-                if (guard.token().equals(Optional.of(ended.token))) {
-                    write(ended.value + 1);
-                }
-            }
-        }
-
-        private void read(final Place token) {
-            final Duration calledAt = stage.now();
-            isReading = true;
-            instance.await(
-                    map.get(key),
-                    entry -> {
-                        isReading = false;
-                        entry.ifPresent(found -> revisions.onSeen(found.version(), Records.nameOf(key, found.value())));
-                        final long value =
-                                entry.map(Entry::value).map(Long::parseLong).orElse(0L);
-                        counter.onRead(instance, calledAt, value);
-                        turn = Optional.of(new Turn(token, value, stage.now().plus(stage.upTo(WORK_MAX))));
-                    },
-                    reason -> isReading = false);
-        }
-
-        private void write(final long value) {
-            final String text = Counter.textOf(value);
-            final Place before = revisions.greatest();
-            isWriting = true;
-            instance.await(
-                    map.put(key, text),
-                    revision -> {
-                        revisions.onConfirmed(revision, Records.nameOf(key, text), before);
-                        counter.onConfirmed(instance, value);
-                        onWritten();
-                    },
-                    reason -> onWritten());
-        }
-
-        private void onWritten() {
-            isWriting = false;
-            isLate = false;
-            guard.onWorked();
-        }
-
-        @Override
-        public void onPause() {
-            if (isWriting) {
-                isLate = true;
-                counter.excuse();
-            }
-        }
     }
 }

@@ -56,6 +56,10 @@ final class TimeLimits {
         this.silence = silence;
     }
 
+    boolean hasSilence() {
+        return !silence.isZero();
+    }
+
     Duration takeover() {
         return silence.isZero() ? token.plus(consensus).plus(hold) : silence.plus(TIME_TO_STOP);
     }
