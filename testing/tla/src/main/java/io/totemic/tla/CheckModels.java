@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         })
 public final class CheckModels implements Callable<Integer>, CommandProvider {
 
-    @Option(names = "--model", description = "Check only this model: Membership, Ordering or Lease.")
+    @Option(names = "--model", description = "Check only this model: Membership, Ordering, Lease, Majority or Round.")
     private String model = "";
 
     @Option(names = "--run", description = "Check only the run with this name.")
