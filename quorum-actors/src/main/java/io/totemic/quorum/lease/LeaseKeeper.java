@@ -152,7 +152,14 @@ public final class LeaseKeeper {
         final boolean isMajorityEnough = isMajorityEnough(count);
         final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
         if (count.countedBy().hasProvider()) {
-            environment.calendar().onStatus(status, rule.isMajority(status.members()), isPrimary);
+            environment
+                    .calendar()
+                    .onVerdict(
+                            status.ringId(),
+                            status.members(),
+                            status.verdict(),
+                            rule.isMajority(status.members()),
+                            isPrimary);
         }
         publish();
         if (isPrimary && term.value().isInForce()) {

@@ -5,8 +5,8 @@
 package io.totemic.quorum.lease;
 
 import io.totemic.protocol.NodeSet;
-import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RingId;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,6 +26,7 @@ public final class RingCalendar {
     /** The members for which {@link #leastSeq} was set; empty once this node has been on a ring with other members. */
     private NodeSet dated = NodeSet.EMPTY;
 
+    private RingId lastQuorateRing;
     private boolean wasQuorate;
     private boolean wasPrimary;
     private int lastExpectedVotes;
@@ -35,30 +36,37 @@ public final class RingCalendar {
         this.timeOfDayMs = timeOfDayMs;
     }
 
-    /** Subscribers are about to receive this status. */
-    void onStatus(final QuorumStatus status, final boolean hasMajority, final boolean isPrimary) {
-        final QuorumVerdict verdict = status.verdict();
+    /** Subscribers are about to receive this verdict. */
+    void onVerdict(
+            final RingId ring,
+            final NodeSet members,
+            final QuorumVerdict verdict,
+            final boolean hasMajority,
+            final boolean isPrimary) {
         if (verdict.state() == QuorumVerdict.State.PENDING) {
             return;
         }
-        if (!status.members().equals(dated)) {
+        if (!members.equals(dated)) {
             dated = NodeSet.EMPTY;
         }
-        if (verdict.isQuorate() && !hasMajority && (dated.isEmpty() || hasGainedSay(verdict, isPrimary))) {
-            dated = status.members();
+        if (verdict.isQuorate() && !hasMajority && (dated.isEmpty() || hasGainedSay(ring, verdict, isPrimary))) {
+            dated = members;
             leastSeq = seqOfNow();
         }
+        lastQuorateRing = verdict.isQuorate() ? ring : lastQuorateRing;
         wasQuorate = verdict.isQuorate();
         wasPrimary = isPrimary;
         lastExpectedVotes = verdict.expectedVotes();
     }
 
-    /** A ring that was formed on request must not ask for the next one just because its device votes late. */
-    private boolean hasGainedSay(final QuorumVerdict verdict, final boolean isPrimary) {
+    private boolean hasGainedSay(final RingId ring, final QuorumVerdict verdict, final boolean isPrimary) {
         if (verdict.expectedVotes() < lastExpectedVotes || (wasQuorate && isPrimary && !wasPrimary)) {
             return true;
         }
-        return !wasQuorate && seqOfNow() - leastSeq > VOTE_WITHIN_MS;
+        // A ring that was formed on request must not ask for the next one just because its device votes late.
+        final boolean isFirstVote =
+                !ring.equals(lastQuorateRing) && ring.seq() > leastSeq && seqOfNow() - leastSeq <= VOTE_WITHIN_MS;
+        return !wasQuorate && !isFirstVote;
     }
 
     /** The least sequence of a ring on which replicas may decide; 0 if any will do. */

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.budget.Footprint;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.Change;
 import io.totemic.map.core.Condition;
+import io.totemic.map.core.Fence;
+import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapResult;
@@ -21,6 +24,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +38,8 @@ final class MapCodecsTest {
     private static final Place VERSION = new Place(7, 1L << 40);
     private static final GroupMember OWNER = new GroupMember(NodeId.of(5), 6);
     private static final Stored STORED = new Stored(VALUE, VERSION, Stored.NEVER, OWNER);
+
+    private static final Fence FENCE = Fence.of("a", VERSION);
 
     private static final List<MapCommand> COMMANDS = List.of(
             new MapCommand.Tick(8),
@@ -53,6 +59,7 @@ final class MapCodecsTest {
             new MapResult.Unmet(1, null),
             new MapResult.Unmet(2, STORED),
             new MapResult.Full(11),
+            new MapResult.Stale(VERSION),
             new MapResult.Ticked(true),
             new MapResult.Ticked(false));
 
@@ -65,6 +72,31 @@ final class MapCodecsTest {
         COMMANDS.forEach(command -> assertRead(MapCodecs.COMMANDS, command));
         RESULTS.forEach(result -> assertRead(MapCodecs.RESULTS, result));
         STATES.forEach(state -> assertRead(MapCodecs.STATES, state));
+    }
+
+    @Test
+    void shouldWriteFormatTwoOnlyForAMapThatHasFences() {
+        final MapState fenced = MapState.EMPTY.with(Fences.NONE.after(FENCE));
+        final String token = "0000000000000007" + "0000010000000000";
+
+        assertThat(HexFormat.of().formatHex(MapCodecs.STATES.encode(fenced)))
+                .isEqualTo("02" + "0000000000000000" + "00000001" + "00000001" + "61" + token);
+        assertRead(MapCodecs.STATES, fenced);
+        assertRead(MapCodecs.COMMANDS, new MapCommand.Write(List.of(), 9, Hints.NONE, FENCE));
+        assertThat(MapCodecs.STATES.encode(fenced.with(Fences.NONE))).startsWith(1);
+    }
+
+    @Test
+    void shouldGiveRememberedResultsTheRevisionsOfANewLife() {
+        final Place moved = new Place(8, 1);
+        final MapMachine machine =
+                new MapMachine(MapState.EMPTY, state -> Footprint.NONE, key -> key, stored -> stored);
+        final Stored entry = new Stored(VALUE, moved, Stored.NEVER, OWNER);
+
+        assertThat(machine.renumberedResult(new MapResult.Written(VERSION, true, STORED), old -> moved))
+                .isEqualTo(new MapResult.Written(moved, true, entry));
+        assertThat(machine.renumberedResult(new MapResult.Unmet(2, STORED), old -> moved))
+                .isEqualTo(new MapResult.Unmet(2, entry));
     }
 
     /** Older builds stop reading where the changes of a write end, and after the version in its result. */
