@@ -35,6 +35,11 @@ public record LockScope(List<Holding> holdings) {
         Standing standing();
     }
 
+    /** Whether a write of this scope may be sent now. */
+    public boolean isSafe() {
+        return standing() == Standing.SAFE;
+    }
+
     /** The worst standing among the locks. */
     public Standing standing() {
         Standing worst = Standing.SAFE;

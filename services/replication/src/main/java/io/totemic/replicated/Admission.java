@@ -22,9 +22,7 @@ import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.core.Replica;
 import io.totemic.replicated.core.ReplicaEffect;
 import io.totemic.replicated.core.Standing;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -41,7 +39,7 @@ final class Admission<S, C, R> {
     private final HeldLocks locks;
 
     /** The scopes of the commands that actors have sent straight to the replica, and that have no answer yet. */
-    private final Map<Long, LockScope> scopes = new TreeMap<>();
+    private final OpenScopes scopes = new OpenScopes();
 
     private Optional<ServiceEnd> ended = Optional.empty();
 
@@ -67,9 +65,15 @@ final class Admission<S, C, R> {
 
     /** Whether requests are open that must not wait for a round: they would overtake others, or outlive their locks. */
     boolean forbidsWaiting() {
-        return clients.line().hasUnanswered()
-                || (core.standing() != Standing.SERVING
-                        && scopes.values().stream().anyMatch(scope -> scope.standing() != LockScope.Standing.SAFE));
+        return clients.line().hasUnanswered() || (core.standing() != Standing.SERVING && !scopes.areSafe());
+    }
+
+    /** Gives the waiting commands back to the client if a lock is in doubt. Call this before anything can be sent. */
+    void checkLocks() {
+        if (!clients.line().scopes().areSafe()) {
+            core.refuseWaiting(effects);
+            effects.drainTo(ReplicaEffect::applyTo, handler);
+        }
     }
 
     /** Handles the message if it is a call. */
@@ -119,10 +123,7 @@ final class Admission<S, C, R> {
 
     private void execute(final C command, final Consumer<Answer<R>> client) {
         final long request = core.nextRequest();
-        final LockScope scope = locks.scope();
-        if (!scope.holdings().isEmpty()) {
-            scopes.put(request, scope);
-        }
+        scopes.add(request, locks.scope());
         clients.addCommand(request, answer -> {
             scopes.remove(request);
             client.accept(answer);
@@ -134,12 +135,16 @@ final class Admission<S, C, R> {
     private void executeInOrder(final CallInOrder<S, C, R> call) {
         // The client has gathered these commands, so they wait for no others.
         final boolean isAlone = core.beginGathering();
-        for (final Map.Entry<Long, C> command : call.commands()) {
-            final long request = clients.line().add(call.series(), command.getKey());
-            if (ended.isEmpty() && (clients.line().isBroken() || core.standing() != Standing.SERVING)) {
+        // They may have waited in the mailbox for longer than their locks were held.
+        final boolean areSafe =
+                call.commands().stream().map(CallInOrder.Item::scope).distinct().allMatch(LockScope::isSafe);
+        for (final CallInOrder.Item<C> item : call.commands()) {
+            final long request = clients.line().add(call.series(), item.call());
+            clients.line().scopes().add(request, item.scope());
+            if (ended.isEmpty() && (!areSafe || clients.line().isBroken() || core.standing() != Standing.SERVING)) {
                 clients.answerCommand(request, new TryAgain<>());
             } else {
-                submit(request, command.getValue());
+                submit(request, item.command());
             }
         }
         if (isAlone && ended.isEmpty()) {

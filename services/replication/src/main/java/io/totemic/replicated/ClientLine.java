@@ -31,6 +31,7 @@ final class ClientLine<S, R> {
     }
 
     private final Consumer<News<S, R>> client;
+    private final OpenScopes scopes = new OpenScopes();
     private Optional<Observation<S>> observation = Optional.empty();
     private List<Answered<R>> answers = new ArrayList<>();
     private long series = -1;
@@ -62,6 +63,10 @@ final class ClientLine<S, R> {
         return request >= FIRST_REQUEST;
     }
 
+    OpenScopes scopes() {
+        return scopes;
+    }
+
     boolean isBroken() {
         return current.firstFailed != Long.MAX_VALUE;
     }
@@ -79,6 +84,7 @@ final class ClientLine<S, R> {
 
     void answer(final long request, final Answer<R> answer) {
         unanswered--;
+        scopes.remove(request);
         if (!isFinal(answer)) {
             current.firstFailed = Math.min(current.firstFailed, request);
         }

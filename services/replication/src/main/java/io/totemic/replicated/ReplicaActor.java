@@ -229,6 +229,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         try {
             watchdog.onStep();
+            admission.checkLocks();
             admission.on(message);
             audience.on(message);
             if (message instanceof ReadLocal<S, C, R> read) {

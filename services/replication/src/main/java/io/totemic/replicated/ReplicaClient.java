@@ -444,7 +444,7 @@ public final class ReplicaClient<S, C, R> {
         final ScopeCheck scopes = new ScopeCheck();
         final Map<Long, Answer<R>> unsendable = new TreeMap<>();
         final long firstOpen = calls.firstKey();
-        final List<Map.Entry<Long, Numbered<C>>> commands = new ArrayList<>();
+        final List<CallInOrder.Item<Numbered<C>>> commands = new ArrayList<>();
         for (final var next : calls.tailMap(sentUpTo, false).entrySet()) {
             final PendingCommand<S, C, R> call = next.getValue();
             if (isSeriesOver || inFlight == IN_FLIGHT_MAX || next.getKey() > last || call.request.isHeld()) {
@@ -469,7 +469,8 @@ public final class ReplicaClient<S, C, R> {
             sentUpTo = next.getKey();
             inFlight++;
             call.bytesInFlight = wanted;
-            commands.add(Map.entry(next.getKey(), call.attempt(name, sentUpTo, firstOpen, latest)));
+            commands.add(new CallInOrder.Item<>(
+                    sentUpTo, call.attempt(name, sentUpTo, firstOpen, latest), call.request.scope()));
             isSeriesOver = call.isProvisional();
         }
         if (!commands.isEmpty()) {

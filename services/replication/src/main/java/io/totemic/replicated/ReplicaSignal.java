@@ -21,7 +21,6 @@ import io.totemic.replicated.core.Round;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.RecordFiles;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
@@ -33,8 +32,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 /** The messages that a replica receives from its own parts and from its node. */
 sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Command<S, C, R> {
 
-    /** Commands of the {@link ReplicaClient}, each with the number of its call. */
-    record CallInOrder<S, C, R>(long series, List<Map.Entry<Long, C>> commands) implements ReplicaSignal<S, C, R> {}
+    /** Commands of the {@link ReplicaClient}. */
+    record CallInOrder<S, C, R>(long series, List<Item<C>> commands) implements ReplicaSignal<S, C, R> {
+        /** A command with the number of its call, and the locks that it was taken under. */
+        record Item<C>(long call, C command, LockScope scope) {}
+    }
 
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
 

@@ -316,8 +316,13 @@ public final class Replica {
     public void withdrawWaiting(final Effects<ReplicaEffect> out) {
         if (standing != Standing.SERVING) {
             rounds.takeBackHeld();
-            outbox.refuseWaiting(ReplicaEffect.Refusal.RING_CHANGED, out);
+            refuseWaiting(out);
         }
+    }
+
+    /** Refuses the requests that have not been sent yet. Their clients may repeat them. */
+    public void refuseWaiting(final Effects<ReplicaEffect> out) {
+        outbox.refuseWaiting(ReplicaEffect.Refusal.RING_CHANGED, out);
     }
 
     private void onRequest(final Entry entry, final Effects<ReplicaEffect> out) {

@@ -131,6 +131,20 @@ final class WritesUnderLockTest {
         });
     }
 
+    /** The node stays on the ring. Its lock passes on while the write waits in the mailbox of the replica. */
+    @Test
+    void shouldNotMakeAWriteThatHasWaitedInABlockedReplica() {
+        onThreeNodes(() -> {
+            acquire(3);
+            cluster.blockReplicas(3);
+            final CompletionStage<?> late = maps.on(3).put("shoes", "late");
+            writeAsNextHolder();
+            cluster.unblockReplicas(3);
+            expectGivenUp(late);
+            assertThat(shoes()).isEqualTo("of the next holder");
+        });
+    }
+
     @Test
     void shouldGiveUpFunctionsJobsAndEventsToo() {
         onThreeNodes(() -> {
