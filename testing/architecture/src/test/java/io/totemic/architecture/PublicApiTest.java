@@ -43,6 +43,7 @@ final class PublicApiTest {
     void shouldKeepAllThatWasPromised() throws IOException {
         assertKeeps(Path.of("src/test/resources/api-d4f8d159.txt"));
         assertKeeps(Path.of("src/test/resources/api-7ff25a75.txt"));
+        assertKeeps(Path.of("src/test/resources/api-3611b7c7.txt"));
     }
 
     private static void assertKeeps(final Path list) throws IOException {

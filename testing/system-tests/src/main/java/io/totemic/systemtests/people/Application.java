@@ -100,6 +100,7 @@ public final class Application {
                 case "BEGIN" ->
                     await(totemic.replicas().begin("totemic.map/settings")).toString();
                 case "LOAD" -> load();
+                case "SERVE" -> ClientPort.open(totemic, Integer.parseInt(words[1]));
                 case "NEW" -> newTypes().status();
                 case "JOB" -> newTypes().put(words[1]);
                 default -> throw Child.unknown(words);

@@ -17,6 +17,7 @@ import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
+import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.outages.ContestedLock;
 import java.io.File;
 import java.nio.file.Files;
@@ -73,6 +74,13 @@ public final class StateUpgradeScenario extends Scenario {
                     "Join the nodes by two links, which the other build must know. With --cuts, cut each in turn.")
     private boolean hasTwoLinks;
 
+    @Option(
+            names = "--clients",
+            description = "Add a client of each build, with a queue and a topic. The other build must have them.")
+    private boolean hasClients;
+
+    private MailClients clients;
+
     @Override
     protected String title() {
         return "Upgrade of a durable map and locks from " + commit;
@@ -80,11 +88,14 @@ public final class StateUpgradeScenario extends Scenario {
 
     @Override
     protected void run() throws Exception {
+        ScenarioFailure.unless(!hasCuts || !hasClients, "--clients works only on loopback, so leave out --cuts");
         if (hasCuts) {
             Namespaces.requirePossible();
         }
         try (Hosts hosts = hosts();
-                Site site = new Site(hosts, report(), options)) {
+                Site site = new Site(hosts, report(), options);
+                MailClients mails = new MailClients(site.directory())) {
+            clients = mails;
             final Path home = Build.homeOf(
                     commit,
                     builds == null
@@ -104,7 +115,16 @@ public final class StateUpgradeScenario extends Scenario {
             site.configure("shop", 1, 1, 1);
             for (final int node : NODES) {
                 site.startApplication(node, other);
-                site.process(node).send("LOAD");
+            }
+            for (final int node : NODES) {
+                load(site, node);
+            }
+            if (hasClients) {
+                final List<String> servers = NODES.stream()
+                        .map(node -> "http://127.0.0.1:" + options.httpPort(node))
+                        .toList();
+                clients.start(other, servers);
+                clients.start(current, servers);
             }
             awaitWork(site);
             // As long as the others have the other build, a node can go back.
@@ -126,8 +146,16 @@ public final class StateUpgradeScenario extends Scenario {
             claimOneIdentity(site);
             site.killAll();
             site.startApplications(1, 2, 3);
+            if (hasClients) {
+                for (final int node : NODES) {
+                    serve(site, node);
+                }
+                clients.awaitWork();
+                clients.claimAllSent(site, report());
+                claimOneHolder("clients", clients.reported("HELD"));
+            }
             claimNothingLost(site);
-            claimOneHolder(site);
+            claimOneHolder("nodes", reported(site, "HELD"));
         }
     }
 
@@ -214,9 +242,20 @@ public final class StateUpgradeScenario extends Scenario {
 
     private void start(final Site site, final int node, final String classPath) throws InterruptedException {
         site.startApplication(node, classPath);
-        site.process(node).send("LOAD");
+        load(site, node);
         awaitWork(site);
         report().claim(!site.log(node).ask().contains("damaged"), "node %d has found its files whole, and works", node);
+    }
+
+    private void load(final Site site, final int node) throws InterruptedException {
+        if (hasClients) {
+            serve(site, node);
+        }
+        site.process(node).send("LOAD");
+    }
+
+    private void serve(final Site site, final int node) throws InterruptedException {
+        site.process(node).ask("SERVE " + options.httpPort(node), "SAID");
     }
 
     /** The ring id is the first file that gets its checksum, unless the other build has written that already. */
@@ -237,7 +276,8 @@ public final class StateUpgradeScenario extends Scenario {
                         node, new LivesFile(files, NodeId.of(node)).read().condition());
     }
 
-    private static void awaitWork(final Site site) throws InterruptedException {
+    private void awaitWork(final Site site) throws InterruptedException {
+        clients.awaitWork();
         for (final NodeProcess process : site.processes()) {
             process.await("WRITTEN", process.count("WRITTEN") + CALLS_OF_A_STEP);
             process.await("HELD", process.count("HELD") + CALLS_OF_A_STEP);
@@ -255,35 +295,31 @@ public final class StateUpgradeScenario extends Scenario {
     }
 
     private void claimNothingLost(final Site site) throws InterruptedException {
+        final List<NodeProcess.Line> writes = Stream.concat(reported(site, "WRITTEN"), clients.reported("WRITTEN"))
+                .toList();
         for (final int node : NODES) {
             site.await(site.call(node, "KEYS"), "keys [");
             final Set<String> keys =
                     Set.copyOf(List.of(site.call(node, "KEYS").ask().split("[\\[\\] ]", -1)));
-            final long lost = reported(site, "WRITTEN")
-                    .filter(line -> !keys.contains(line.text(0)))
-                    .count();
-            report().claim(
-                            lost == 0,
-                            "node %d misses %d of %d confirmed writes",
-                            node,
-                            lost,
-                            reported(site, "WRITTEN").count());
+            final long lost =
+                    writes.stream().filter(line -> !keys.contains(line.text(0))).count();
+            report().claim(lost == 0, "node %d misses %d of %d confirmed writes", node, lost, writes.size());
         }
     }
 
-    private void claimOneHolder(final Site site) {
-        final List<NodeProcess.Line> grants = reported(site, "HELD")
-                .sorted(Comparator.comparingLong(line -> line.number(0)))
-                .toList();
+    private void claimOneHolder(final String holders, final Stream<NodeProcess.Line> reports) {
+        final List<NodeProcess.Line> grants =
+                reports.sorted(Comparator.comparingLong(line -> line.number(0))).toList();
         final long wrong = IntStream.range(1, grants.size())
                 .filter(i -> grants.get(i).number(0) < grants.get(i - 1).number(1)
                         || tokenOf(grants.get(i)).compareTo(tokenOf(grants.get(i - 1))) <= 0)
                 .count();
         report().claim(
                         wrong == 0,
-                        "%d of %d grants overlap the one before, or have no greater token",
+                        "%d of %d grants to %s overlap the one before, or have no greater token",
                         wrong,
-                        grants.size());
+                        grants.size(),
+                        holders);
     }
 
     private static Place tokenOf(final NodeProcess.Line grant) {
