@@ -45,13 +45,18 @@ public final class Keeping {
             return isNew;
         }
 
-        /** Whether the state has content, or was used since the last call. */
+        /** Whether the state was used since the last call. */
         public boolean takeUse() {
             final boolean wasUsed = isUsed;
             if (wasUsed) {
                 isUsed = false;
             }
-            return wasUsed || !(isNew || hasNoLocks);
+            return wasUsed;
+        }
+
+        /** Whether the state is known to have no content. */
+        public boolean isBlank() {
+            return isNew || hasNoLocks;
         }
 
         /** The state was destroyed, and these members stay in its group only until they have erased it. */

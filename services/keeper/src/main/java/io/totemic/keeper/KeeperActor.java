@@ -14,12 +14,14 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -133,7 +135,12 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         if (!isReading) {
             isReading = true;
             final Set<String> requests = desk.requests();
-            desk.open().forEach((group, kept) -> review(group, kept, requests.contains(group)));
+            final Set<String> serving = node.services().registry().status().stream()
+                    .filter(ReplicaRegistry.Status::isServing)
+                    .map(ReplicaRegistry.Status::group)
+                    .collect(Collectors.toSet());
+            desk.open()
+                    .forEach((group, kept) -> review(group, kept, requests.contains(group), serving.contains(group)));
             requests.forEach(holdings::onAsked);
             getContext()
                     .pipeToSelf(
@@ -142,14 +149,18 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         return this;
     }
 
-    private void review(final String group, final KeptType.Kept kept, final boolean isRequested) {
+    private void review(
+            final String group, final KeptType.Kept kept, final boolean isRequested, final boolean isServing) {
         final long nowNs = clock.nowNs();
         if (!kept.isClosed().getAsBoolean()) {
             if (kept.note().isNew()) {
                 holdings.onNew(group);
             }
-            if (kept.note().takeUse() || group.equals(DEFAULT_TABLE)) {
+            final boolean isBlank = kept.note().isBlank();
+            if (kept.note().takeUse() || group.equals(DEFAULT_TABLE) || (isServing && !isBlank)) {
                 holdings.onUsed(group, nowNs);
+            } else if (!isBlank) {
+                holdings.onUnknownContent(group);
             }
         } else if (!kept.note().erasers().isEmpty()) {
             holdings.onDestroyed(group, kept.note().erasers(), nowNs);

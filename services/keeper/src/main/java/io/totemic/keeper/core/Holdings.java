@@ -38,6 +38,7 @@ public final class Holdings {
     private final Set<String> followed = new TreeSet<>();
 
     private final Set<String> followedAndNew = new TreeSet<>();
+    private final Set<String> unknown = new TreeSet<>();
 
     /** The open states, each as it was when it was last in use. */
     private final Map<String, Sighting> open = new TreeMap<>();
@@ -64,6 +65,14 @@ public final class Holdings {
     /** This open state has content, or was used. */
     public void onUsed(final String group, final long nowNs) {
         open.computeIfPresent(group, (same, last) -> new Sighting(last.members, nowNs));
+    }
+
+    /**
+     * This open state does not serve, so the next plan keeps it open. That is no use: each keeper that closes a table
+     * causes a round, which would otherwise restart the time of the keepers that were about to close it too.
+     */
+    public void onUnknownContent(final String group) {
+        unknown.add(group);
     }
 
     /** This open state has not begun. If all whom the keeper has followed are gone, the next plan closes it. */
@@ -118,12 +127,13 @@ public final class Holdings {
             return new Sighting(members, isUsed ? nowNs : last.atNs);
         });
         final List<String> idle = open.keySet().stream()
-                .filter(group -> nowNs - open.get(group).atNs >= IDLE_NS
+                .filter(group -> (nowNs - open.get(group).atNs >= IDLE_NS && !unknown.contains(group))
                         || (followedAndNew.contains(group)
                                 && open.get(group).members.isEmpty()))
                 .toList();
         idle.forEach(group -> leaving.put(group, new Sighting(open.remove(group).members, nowNs)));
         followedAndNew.clear();
+        unknown.clear();
         followed.retainAll(open.keySet());
         return idle;
     }

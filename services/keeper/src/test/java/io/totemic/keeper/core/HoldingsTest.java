@@ -55,6 +55,15 @@ final class HoldingsTest {
     }
 
     @Test
+    void shouldWaitForTheEndOfARoundWithoutRestartingTheTime() {
+        holdings.onOpened("it", 0);
+        plan(0, KEEPER);
+        holdings.onUnknownContent("it");
+        assertThat(plan(Holdings.IDLE_NS).toClose()).isEmpty();
+        assertThat(plan(Holdings.IDLE_NS + 1).toClose()).containsExactly("it");
+    }
+
+    @Test
     void shouldReturnToAKeeperThatHasNotClosed() {
         holdings.onOpened("it", 0);
         plan(0, KEEPER);

@@ -53,4 +53,10 @@ final class ApplicationHistoryTest {
     void shouldDropAWriteThatWaitedInABlockedReplica() {
         assertHolds(4, 3, "faults: blocked replicas");
     }
+
+    /** The round after the first keeper had closed an election counted as a use, so the last keeper kept it open. */
+    @Test
+    void shouldCloseAnUnusedElectionOnAllKeepers() {
+        assertHolds(3, 140, "episodes: unused election");
+    }
 }
