@@ -74,7 +74,7 @@ final class StateCommands {
 
     private static void forgetCluster(final SimulatedHost host, final NodeId node) {
         final SortedMap<String, byte[]> directory = host.copyDirectory();
-        StoredState.rosterFiles(host.files(), node).forEach(directory::remove);
+        directory.keySet().removeIf(StoredState.rosterFiles(host.files(), node)::contains);
         host.putDirectory(directory);
     }
 
