@@ -144,6 +144,6 @@ final class ExploreCommandTest {
         final int status = execute("--time", "1s", "--jobs", "2", "--only", "leased-reads,faults:calm");
 
         assertThat(printed.toString()).containsPattern("leased-reads +[1-9]").containsPattern("faults:calm +[1-9]");
-        assertThat(status).isEqualTo(printed.toString().contains("FAILED") ? ExitStatus.FAILED : ExitStatus.OK);
+        assertThat(status).isEqualTo(printed.toString().contains("FAILED ") ? ExitStatus.FAILED : ExitStatus.OK);
     }
 }
