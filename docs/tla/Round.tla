@@ -106,11 +106,19 @@ Decide(isForced) ==
 \* The members that had the chosen state when they reported, or have received it since.
 Holders == {n \in members : phase[n] = "IN_FORCE" \/ state[n] = decision.base}
 
+\* The entries of the current ring, in their one order.
+Order == IF ring = 1 THEN decision.log ELSE decision.next.log \o decision.log
+
+\* The chosen state, and the answered writes that a member has held back since the decision.
+WithHeldBack ==
+    LET known == {i \in DOMAIN Order : \E m \in members : phase[m] = "IN_FORCE" /\ confirmed[m] >= i}
+    IN  [decision.next EXCEPT !.log = SubSeq(Order, 1, Max(known \cup {Len(@)}))]
+
 \* One member acts on the decision. If it lacks the chosen state, the last chunk has been delivered to it.
 ComeIntoForce(n) ==
     /\ phase[n] \in {"DECIDING", "BEHIND"}
     /\ phase' = [phase EXCEPT ![n] = "IN_FORCE"]
-    /\ state' = [state EXCEPT ![n] = decision.next]
+    /\ state' = [state EXCEPT ![n] = IF Fault = "in force before held writes" THEN decision.next ELSE WithHeldBack]
     /\ witnesses' = [witnesses EXCEPT ![n] = members]
     /\ confirmed' = [confirmed EXCEPT ![n] = IF state[n].life = decision.next.life THEN @ ELSE 0]
     /\ UNCHANGED <<ring, members, last, decision, answered, writes, restarts, forced>>
@@ -122,9 +130,6 @@ FallBehind(n) ==
     /\ phase' = [phase EXCEPT ![n] = "BEHIND"]
     /\ witnesses' = IF Fault = "witnesses of an outdated state" THEN witnesses ELSE [witnesses EXCEPT ![n] = {}]
     /\ UNCHANGED <<ring, members, state, confirmed, last, decision, answered, writes, restarts, forced>>
-
-\* The entries of the current ring, in their one order.
-Order == IF ring = 1 THEN decision.log ELSE decision.next.log \o decision.log
 
 \* A member applies the next write of the order, which may be a new one.
 Apply(n) ==
