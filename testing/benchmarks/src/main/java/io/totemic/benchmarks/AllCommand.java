@@ -88,7 +88,10 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
             description = "Most seconds of load before a turn, while JVMs compile; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
-    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build for CLIENTS and EMBEDDED.")
+    @Option(
+            names = "--baseline",
+            paramLabel = "COMMIT",
+            description = "Another build for CLIENTS, EMBEDDED and DURABLE.")
     private String commit;
 
     @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
@@ -129,7 +132,9 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
             case CLIENTS -> plot(compare(part, groups.clients(baseline())));
             case EMBEDDED -> compare(part, groups.embedded(baseline()));
             case MAPS -> compare(part, maps.apply(3).inMemory());
-            case DURABLE -> compare(part, maps.apply(3).durable(Network.DIRECT));
+            case DURABLE ->
+                compare(part, baseline().map(maps.apply(3)::durableBeside).orElseGet(() -> maps.apply(3)
+                        .durable(Network.DIRECT)));
             case DELAYED_CLIENTS -> compare(part, groups.delayedClients());
             case DELAYED_MAPS -> compare(part, maps.apply(3).writesOver(Network.DELAYED));
             case DELAYED_DURABLE -> compare(part, maps.apply(3).durable(Network.DELAYED));

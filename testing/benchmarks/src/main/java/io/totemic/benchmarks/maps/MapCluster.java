@@ -12,11 +12,14 @@ import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
 import io.totemic.systemtests.harness.ScenarioFailure;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /** The processes of one system, each with a replica of the map and with {@link MapClients}. */
@@ -43,6 +46,7 @@ final class MapCluster extends Cluster {
     private final List<String> arguments;
     private IntFunction<List<String>> launcher = node -> List.of();
     private List<String> furtherFlags = List.of();
+    private String classPath = System.getProperty("java.class.path");
     private long calls;
     private long wrong;
 
@@ -66,6 +70,18 @@ final class MapCluster extends Cluster {
         furtherFlags = flags;
     }
 
+    /** With the nodes of the build in that directory. */
+    MapCluster ofBuild(final Path home) {
+        classPath = Stream.of(
+                        "daemon/target/totemic.jar",
+                        "testing/simulation-commands/target/lib/*",
+                        "testing/benchmarks/target/*",
+                        "testing/benchmarks/target/lib/*")
+                .map(jars -> home + File.separator + jars)
+                .collect(Collectors.joining(File.pathSeparator));
+        return this;
+    }
+
     String system() {
         return system;
     }
@@ -78,7 +94,7 @@ final class MapCluster extends Cluster {
         command.add(System.getProperty("java.home") + "/bin/java");
         command.addAll(JVM_FLAGS);
         command.addAll(furtherFlags);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), BenchProgram.MAIN_CLASS));
+        command.addAll(List.of("-cp", classPath, BenchProgram.MAIN_CLASS));
         command.addAll(List.of("compare-maps-" + system, "--node-id=" + node, "--directory=" + directory()));
         command.add("--addresses=" + nodes(size).stream().map(hosts::address).collect(Collectors.joining(",")));
         command.addAll(arguments);

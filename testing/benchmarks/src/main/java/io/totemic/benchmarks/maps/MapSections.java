@@ -10,8 +10,10 @@ import io.totemic.benchmarks.turns.RivalTable;
 import io.totemic.benchmarks.turns.Samples;
 import io.totemic.benchmarks.turns.Section;
 import io.totemic.benchmarks.turns.Timing;
+import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Report;
 import io.totemic.systemtests.harness.RingOptions;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,7 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
     private static final String TOTEMIC = "Totemic, direct callbacks";
     private static final String MAJORITY = "Totemic, confirmed by a majority";
     private static final String LEASED = "Totemic, leased reads";
+    private static final String BASELINE = "the other build";
     private static final String TCP = "Raft, TCP";
     private static final String UDP = "Raft, UDP";
     private static final List<String> RAFT = List.of(TCP, UDP);
@@ -67,6 +70,16 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
                 samples -> writes(new RivalTable().of(samples, TOTEMIC, RAFT), "durable writes"));
     }
 
+    /** The durable writes of this build, beside those of the build in that directory. */
+    public Section durableBeside(final Path home) {
+        final MapEntrant.Plan plan = plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES);
+        return new Section(
+                List.of(entrant(TOTEMIC, plan, true), new MapEntrant(BASELINE, plan, hosts -> cluster(
+                                TOTEMIC, hosts, true)
+                        .ofBuild(home))),
+                samples -> writes(new RivalTable().of(samples, TOTEMIC, List.of(BASELINE)), "durable writes"));
+    }
+
     /** Only the writes of a map in memory. */
     public Section writesOver(final Network network) {
         return new Section(
@@ -94,6 +107,10 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
     }
 
     private Entrant entrant(final String name, final MapEntrant.Plan plan, final boolean isDurable) {
+        return new MapEntrant(name, plan, hosts -> cluster(name, hosts, isDurable));
+    }
+
+    private MapCluster cluster(final String name, final Hosts hosts, final boolean isDurable) {
         final boolean isRaft = RAFT.contains(name);
         final List<String> arguments = new ArrayList<>(List.of("--port=" + options.port(), "--durable=" + isDurable));
         arguments.addAll(
@@ -103,9 +120,6 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
                                 "--leased=" + name.equals(LEASED),
                                 "--direct=" + !name.equals(LEASED),
                                 "--majority=" + name.equals(MAJORITY)));
-        return new MapEntrant(
-                name,
-                plan,
-                hosts -> new MapCluster(hosts, nodes, isRaft ? "raft" : "totemic", arguments, options.isKept()));
+        return new MapCluster(hosts, nodes, isRaft ? "raft" : "totemic", arguments, options.isKept());
     }
 }
