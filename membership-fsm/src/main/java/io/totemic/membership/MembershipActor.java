@@ -282,9 +282,12 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                             MembershipInput.FAILED_TO_RECEIVE,
                             () -> fsm.onFailedToReceive(m.ringId(), time.nowNs(), effects));
                 })
-                .onMessage(
-                        NodesSilent.class,
-                        m -> step(MembershipInput.NODE_SILENT, () -> fsm.onSilent(m.nodes(), time.nowNs(), effects)))
+                .onMessage(NodesSilent.class, m -> {
+                    if (!m.nodes().and(fsm.installedMembers()).isEmpty()) {
+                        health.check().onSilentMember(time.nowNs());
+                    }
+                    return step(MembershipInput.NODE_SILENT, () -> fsm.onSilent(m.nodes(), time.nowNs(), effects));
+                })
                 .onMessage(
                         LinkBroken.class,
                         m -> step(MembershipInput.NODE_SILENT, () -> fsm.onLinkBroken(m.end(), time.nowNs(), effects)))

@@ -24,8 +24,8 @@ import java.util.TreeMap;
  * state        while                                       beacons ask for   excludes
  * QUIET        none of the following holds                 no beacons        nobody
  * ANSWERING    a witness asks                              nothing           as a witness does
- * WITNESSING   a node that guards or examines asks         answers           a sick member that does harm: it ends
- *                                                                            rings, delays messages, or keeps a
+ * WITNESSING   a node that guards or examines asks, or     answers           a sick member that does harm: it ends
+ *              a member has just fallen silent                               rings, delays messages, or keeps a
  *                                                                            healthy node out
  * GUARDING     this node is sick, or keeps out a sick one  witnesses         as a witness does
  * EXAMINING    the ring has made no progress for a third   witnesses         every sick candidate, or else the best
@@ -129,6 +129,16 @@ public final class HealthCheck {
                 .allMatch(node -> peers.containsKey(node) && peers.get(node).isTimely(timers.roundTripNs(), nowNs));
         if (doAllAnswer && ring.members().size() > 1) {
             own.onRingEnded(timers, nowNs);
+        }
+    }
+
+    /**
+     * A member sends no heartbeats. The ring may do without it before it stalls, so only beacons can show whether the
+     * member is down, or has only lost the stream that carries the heartbeats.
+     */
+    public void onSilentMember(final long nowNs) {
+        if (mayAsk()) {
+            witnessUntilNs = Math.max(witnessUntilNs, nowNs + 2 * timers.deadlineNs());
         }
     }
 

@@ -19,9 +19,8 @@ import java.util.Optional;
  * @param exclusions how many deadlines for sick nodes may pass until the others go on without the node
  * @param distance what the node adds to each rotation, if it is near enough to stay a member
  * @param naming the time within which the others must call the node sick; empty if the manual promises none
- * @param mayBeSilent whether the node may count as one that answers nothing, which has no symptom
  */
-record Ailment(int exclusions, Duration distance, Optional<Duration> naming, boolean mayBeSilent) {
+record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
     /** Only pauses of more than about 0.2 s count towards a ban. */
     private static final Duration STALL = Duration.ofMillis(300);
 
@@ -54,9 +53,7 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming, boo
                 // It is a matter of chance when a lossy node has lost enough tests.
                 sickness == Sickness.LOSSY_LINK ? 2 : 1,
                 isTolerated ? course.delay() : Duration.ZERO,
-                namingOf(sickness, course, stage.limits()),
-                // Heartbeats are control frames.
-                sickness == Sickness.LOST_CONTROL && stage.limits().hasSilence());
+                namingOf(sickness, course, stage.limits()));
     }
 
     private static Optional<Duration> namingOf(
@@ -101,7 +98,8 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming, boo
                 // A ban takes at least four pauses.
                 outage == Outage.STALLS ? 3 : 1,
                 Duration.ZERO,
-                outage == Outage.BLOCKED_DISPATCHER ? Optional.of(stage.limits().namingOfReplicas()) : Optional.empty(),
-                false);
+                outage == Outage.BLOCKED_DISPATCHER
+                        ? Optional.of(stage.limits().namingOfReplicas())
+                        : Optional.empty());
     }
 }

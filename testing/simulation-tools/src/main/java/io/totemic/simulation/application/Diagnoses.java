@@ -17,7 +17,6 @@ final class Diagnoses {
     private final Duration began;
     private NodeSet unnamed = NodeSet.EMPTY;
     private Duration limit = Duration.ZERO;
-    private boolean isAbsenceEnough;
 
     /** For a fault that begins now. */
     Diagnoses(final Stage stage, final Operator operator, final NodeSet healthy) {
@@ -33,17 +32,7 @@ final class Diagnoses {
         limit = within;
     }
 
-    /** It is enough that the suspects are left out of the ring, where the status shows them as absent. */
-    void acceptAbsence() {
-        isAbsenceEnough = true;
-    }
-
     void look() {
-        if (isAbsenceEnough
-                && !unnamed.isSubsetOf(
-                        stage.cluster().view(healthy.lowest().value()).members())) {
-            unnamed = NodeSet.EMPTY;
-        }
         for (final NodeId witness : healthy) {
             for (final SickNode sick : operator.sickNodesOf(witness)) {
                 stage.findings()

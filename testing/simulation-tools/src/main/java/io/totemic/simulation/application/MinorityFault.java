@@ -32,9 +32,6 @@ final class MinorityFault implements Episode {
         // The fault of a second node may hide that of the first.
         if (victims.size() == 1) {
             ailments.get(0).naming().ifPresent(within -> diagnoses.expect(victims, within));
-            if (ailments.get(0).mayBeSilent()) {
-                diagnoses.acceptAbsence();
-            }
         }
         final int exclusions = ailments.stream().mapToInt(Ailment::exclusions).sum();
         final Duration distance = ailments.stream().map(Ailment::distance).reduce(Duration.ZERO, Duration::plus);

@@ -146,6 +146,12 @@ class SickHistoryTest {
         assertThat(violationsOf(661200451282L, 1)).isEmpty();
     }
 
+    /** A sequencer lost its heartbeats, and was excluded as silent before the ring stalled, so nobody examined it. */
+    @Test
+    void shouldNameANodeThatLosesOnlyTheStreamOfItsHeartbeats() {
+        assertThat(violationsOf(565431681422L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
