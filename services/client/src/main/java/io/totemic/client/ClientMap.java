@@ -145,6 +145,11 @@ final class ClientMap implements MapStore {
     }
 
     @Override
+    public Terms terms(final Duration timeout, final boolean isBlocking) {
+        return new Terms(loop.nowNs() + timeout.toNanos(), isBlocking, loop.heldLocks.scope());
+    }
+
+    @Override
     public long nowNs() {
         return loop.nowNs();
     }

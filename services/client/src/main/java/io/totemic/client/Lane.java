@@ -89,7 +89,7 @@ final class Lane {
     /** Safe from any thread. The future completes on the loop, and fails only if the caller cancels it. */
     CompletableFuture<Result> add(final Kind kind, final long bytes, final MapStore.Terms terms, final Draft draft) {
         final Pending call =
-                new Pending(kind, bytes, terms, draft, kind == Kind.WRITE ? loop.heldLocks.scope() : LockScope.NONE);
+                new Pending(kind, bytes, terms, draft, kind == Kind.WRITE ? terms.scope() : LockScope.NONE);
         loop.run(() -> admit(call));
         return call.result;
     }

@@ -111,7 +111,7 @@ final class StateCalls {
             final long bytes,
             final Lane.Draft draft,
             final Function<Answer, T> read) {
-        final var terms = new MapStore.Terms(loop.nowNs() + timeout.toNanos(), false);
+        final var terms = new MapStore.Terms(loop.nowNs() + timeout.toNanos(), false, loop.heldLocks.scope());
         final CompletableFuture<T> sent = call(lane, kind, bytes, terms, draft, read);
         final Reply<T> reply = new Reply<>();
         reply.onAbandoned(() -> sent.cancel(false));

@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.LockScope;
 import io.totemic.map.core.Bytes;
 import io.totemic.map.core.MapResult;
 import io.totemic.map.core.Stored;
@@ -30,8 +31,17 @@ public interface MapStore {
      * The terms of a call.
      *
      * @param isBlocking whether a thread waits for the call, which is then never refused for lack of room
+     * @param scope the locks that were held at the call, which guard all its writes, however late they are sent
      */
-    record Terms(long deadlineNs, boolean isBlocking) {}
+    record Terms(long deadlineNs, boolean isBlocking, LockScope scope) {
+        /** Of a call that writes nothing for the application. */
+        public Terms(final long deadlineNs, final boolean isBlocking) {
+            this(deadlineNs, isBlocking, LockScope.NONE);
+        }
+    }
+
+    /** The terms of a call that the application makes now. */
+    Terms terms(Duration timeout, boolean isBlocking);
 
     CompletableFuture<Optional<Stored>> get(EncodedKey key, Terms terms);
 

@@ -28,7 +28,7 @@ final class RemoteCall<K, V> implements BlockingCall<K, V> {
         this.store = store;
         this.codec = codec;
         this.updates = updates;
-        terms = new MapStore.Terms(store.nowNs() + timeout.toNanos(), true);
+        terms = store.terms(timeout, true);
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class RemoteMap<K, V> implements SharedMap<K, V> {
     }
 
     private MapStore.Terms terms() {
-        return new MapStore.Terms(store.nowNs() + timeout.toNanos(), false);
+        return store.terms(timeout, false);
     }
 
     private BlockingCall<K, V> blocking(final Duration limit) {
@@ -188,7 +188,8 @@ public final class RemoteMap<K, V> implements SharedMap<K, V> {
 
     @Override
     public CompletionStage<?> removeFence(final String name) {
-        return sendFenced(List.of(), Fence.removalOf(name));
+        final Fence removal = Fence.removalOf(name);
+        return call(() -> store.write(codec.encode(List.of()).fencedBy(removal), terms()), result -> null);
     }
 
     private CompletionStage<MapResult> sendFenced(final List<Write<K, V>> writes, final Fence fence) {

@@ -320,7 +320,11 @@ public final class ReplicatedMap<K, V> implements SharedMap<K, V>, AutoCloseable
 
     @Override
     public CompletionStage<?> removeFence(final String name) {
-        return send(List.of(), Fence.removalOf(name));
+        final Fence removal = Fence.removalOf(name);
+        return calls.write(known -> known.encode(List.of()).fencedBy(removal), outcome -> {
+            outcome.orThrow();
+            return null;
+        });
     }
 
     private CompletionStage<MapResult> send(final List<Write<K, V>> writes, final Fence fence) {

@@ -206,7 +206,7 @@ final class WritesUnderLockTest {
         });
     }
 
-    /** The leader writes twice. Its keeper has the first write when the fault begins, and the client has the second. */
+    /** The keeper of the leader has its first write when the fault begins, and the client has the later ones. */
     private void expectLeaderOverwritesNothing(final Consumer<SimulatedClient> fault) {
         THREE.check(simulated -> {
             cluster = simulated.keepOn(1, 2, 3).start().awaitOneRing();
@@ -222,9 +222,11 @@ final class WritesUnderLockTest {
             ofFirst.put("shoes", "late");
             cluster.runFor(Duration.ofMillis(100));
             ofFirst.put("shoes", "later");
+            final CompletionStage<?> function = ofFirst.update("shoes", before -> "of a function that reads first");
             cluster.runUntil(next::isLeader, LONG).await(ofSecond.put("shoes", "of the next leader"), LONG);
             first.heal();
             cluster.heal().runFor(Duration.ofSeconds(10));
+            expectGivenUp(function);
 
             assertThat(cluster.await(ofSecond.get("shoes"), LONG).orElseThrow().value())
                     .isEqualTo("of the next leader");
