@@ -60,7 +60,11 @@ final class TableFile {
 
     /** Prints the mismatches of all tables, one a line. */
     public static void main(final String[] arguments) {
-        mismatches(RoundsPlayer.TABLE, RoundsPlayer::play).forEach(System.out::println);
-        mismatches(AgreementPlayer.TABLE, AgreementPlayer::play).forEach(System.out::println);
+        mismatches(RoundsPlayer.TABLE, RoundsPlayer::play).forEach(TableFile::print);
+        mismatches(AgreementPlayer.TABLE, AgreementPlayer::play).forEach(TableFile::print);
+    }
+
+    private static void print(final String mismatch) {
+        System.out.println("mismatch: " + mismatch);
     }
 }

@@ -18,6 +18,8 @@ final class ReplicationTables {
 
     private static final String PLAYER = "io.totemic.replicated.core.TableFile";
 
+    private static final String MISMATCH = "mismatch: ";
+
     private ReplicationTables() {}
 
     static Path classesIn(final Path root) throws MutantException {
@@ -41,7 +43,11 @@ final class ReplicationTables {
             if (process.waitFor() != 0) {
                 throw new MutantException("the tables of replication cannot be played: " + output);
             }
-            return output.lines().findFirst();
+            // The JVM itself may print something too.
+            return output.lines()
+                    .filter(line -> line.startsWith(MISMATCH))
+                    .map(line -> line.substring(MISMATCH.length()))
+                    .findFirst();
         } finally {
             process.destroyForcibly();
         }
