@@ -193,7 +193,8 @@ final class ServicesFacade implements NodeServices {
 
     @Override
     public void renewRing(final RingId ring, final long leastSeq) {
-        protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring, leastSeq));
+        calendar()
+                .request(() -> protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring, leastSeq)));
     }
 
     @Override

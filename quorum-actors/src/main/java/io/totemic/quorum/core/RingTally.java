@@ -350,6 +350,11 @@ public final class RingTally {
         return rosters.isSettled() ? Optional.of(rosters.explanation()) : Optional.empty();
     }
 
+    /** Whether the members are about to agree on another roster. */
+    public boolean isRosterChanging() {
+        return rosters.isChanging();
+    }
+
     /** A sentence with the command by which an operator says that the nodes absent from this count are gone. */
     public static String commandToGiveUp(final QuorumExplanation count) {
         return RosterNotices.force(count);

@@ -152,6 +152,7 @@ public final class LeaseKeeper {
         final boolean isMajorityEnough = isMajorityEnough(count);
         final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
         if (count.countedBy().hasProvider()) {
+            environment.calendar().onRoster(status.verdict().isQuorate() && count.isRosterChanging());
             environment
                     .calendar()
                     .onVerdict(

@@ -7,6 +7,8 @@ package io.totemic.quorum.lease;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,6 +28,10 @@ public final class RingCalendar {
     /** The members for which {@link #leastSeq} was set; empty once this node has been on a ring with other members. */
     private NodeSet dated = NodeSet.EMPTY;
 
+    /** The requests for a new ring that wait for a change of the roster. */
+    private final List<Runnable> deferred = new ArrayList<>();
+
+    private boolean isRosterChanging;
     private RingId lastQuorateRing;
     private boolean wasQuorate;
     private boolean wasPrimary;
@@ -67,6 +73,27 @@ public final class RingCalendar {
         final boolean isFirstVote =
                 !ring.equals(lastQuorateRing) && ring.seq() > leastSeq && seqOfNow() - leastSeq <= VOTE_WITHIN_MS;
         return !wasQuorate && !isFirstVote;
+    }
+
+    /** Says whether the members of the current ring are storing a change of the roster. */
+    synchronized void onRoster(final boolean isChanging) {
+        isRosterChanging = isChanging;
+        if (!isChanging) {
+            deferred.forEach(Runnable::run);
+            deferred.clear();
+        }
+    }
+
+    /**
+     * Runs a request for a new ring, but not during a change of the roster: the next ring would count by the new
+     * roster without the expected votes that an operator has just set. The request must only send a message.
+     */
+    public synchronized void request(final Runnable renewal) {
+        if (isRosterChanging) {
+            deferred.add(renewal);
+        } else {
+            renewal.run();
+        }
     }
 
     /** The least sequence of a ring on which replicas may decide; 0 if any will do. */

@@ -10,6 +10,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class RingCalendarTest {
@@ -75,5 +76,19 @@ final class RingCalendarTest {
         decide(first + 4, ALONE, 3, "no quorum");
 
         assertThat(decide(first + 4, ALONE, 3, "primary")).isEqualTo(nowMs);
+    }
+
+    @Test
+    void shouldHoldBackARequestUntilTheRosterHasChanged() {
+        final AtomicInteger sent = new AtomicInteger();
+        calendar.onRoster(true);
+        calendar.request(sent::incrementAndGet);
+        assertThat(sent).hasValue(0);
+
+        calendar.onRoster(false);
+        calendar.request(sent::incrementAndGet);
+        calendar.onRoster(false);
+
+        assertThat(sent).hasValue(2);
     }
 }

@@ -144,7 +144,7 @@ final class QuorumDeviceTest {
                 .awaitQuorum(2, LIMIT);
     }
 
-    @SimulatedTest(nodes = 2, seeds = 1)
+    @SimulatedTest(nodes = 2, seeds = 8)
     void shouldLetAnOperatorDecideWithoutTheDevice(final SimulatedCluster simulated) {
         begin(simulated, ALL_BUT_ONE);
         cluster.kill(1);
@@ -175,7 +175,10 @@ final class QuorumDeviceTest {
     void shouldCountTheDeviceAgainWhenANodeThatWasGivenUpReturns(final SimulatedCluster simulated) {
         begin(simulated, ONE_VOTE);
         cluster.kill(2).runFor(Duration.ofSeconds(15));
-        assertThat(List.of(setExpectedVotes(1, 1), setExpectedVotes(1, 1)))
+        final VoteChange first = setExpectedVotes(1, 1);
+        // The survivor forms a new ring, so that its tokens exceed those of the lost node.
+        cluster.runFor(Duration.ofSeconds(1));
+        assertThat(List.of(first, setExpectedVotes(1, 1)))
                 .containsOnly(new VoteChange.Made(new QuorumVerdict(QuorumVerdict.State.QUORATE, 1, 1, 1)));
         // corosync-qdevice ends if it is told of another number.
         assertThat(status(1).device().votes()).isOne();
