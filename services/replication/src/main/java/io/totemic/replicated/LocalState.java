@@ -55,6 +55,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     private Versioned<S> checkpoint;
     private StateEffect.Replay dueReplay;
+    private long replacements;
 
     /** Begins with the state that the clients see. */
     LocalState(
@@ -78,6 +79,11 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     S state() {
         return state;
+    }
+
+    /** How often the state has been replaced by one that may not continue it. */
+    long replacements() {
+        return replacements;
     }
 
     /** Whether the state is about to be replaced by a snapshot. */
@@ -304,6 +310,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     private void replace(final S other, final Version ofOther) {
         state = other;
         version = ofOther;
+        replacements++;
         memory.onReplaced();
         if (log != null) {
             log.startOver();

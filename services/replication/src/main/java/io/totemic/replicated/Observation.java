@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param capabilities those of its ring
  * @param ownAbsences the number of its last absence that it knows of; see {@link Absences}
  * @param otherAbsences how often another replica has begun to stand aside
+ * @param replacements how often its state has been replaced by one that may not continue it
  */
 @InternalApi
 public record Observation<S>(
@@ -27,9 +28,10 @@ public record Observation<S>(
         Optional<ServiceEnd> ended,
         Capabilities capabilities,
         long ownAbsences,
-        long otherAbsences) {
+        long otherAbsences,
+        long replacements) {
     <T> Observation<T> with(final T state) {
         final var shown = new ReplicatedStateMachine.View<>(state, view.place(), view.role(), view.ring(), view.self());
-        return new Observation<>(shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences);
+        return new Observation<>(shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements);
     }
 }

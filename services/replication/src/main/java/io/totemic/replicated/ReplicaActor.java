@@ -441,7 +441,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         ended,
                         capabilities,
                         core.ownAbsences(),
-                        core.otherAbsences()));
+                        core.otherAbsences(),
+                        local.replacements()));
     }
 
     private void applyEffects() {

@@ -363,7 +363,7 @@ public final class ReplicaClient<S, C, R> {
         latest = observation.with(observation.view().state().state());
         patience.inVain(latest.isLost());
         if (ended.isEmpty()) {
-            ticks.onView(latest.view());
+            ticks.onObserved(latest);
         }
         // A caller who hears of the end must find the service ended.
         observer.accept(latest);

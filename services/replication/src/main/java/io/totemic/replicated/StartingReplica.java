@@ -360,7 +360,7 @@ final class StartingReplica<S, C, R> {
         refusal = reason;
         resources.registration().status(false, refusal);
         final Optional<ServiceEnd> ended = Optional.of(ServiceEnd.Kind.FAILED.because(refusal));
-        client.show(new Observation<>(emptyView(), false, false, ended, Capabilities.NONE, 0, 0));
+        client.show(new Observation<>(emptyView(), false, false, ended, Capabilities.NONE, 0, 0, 0));
         client.flush();
         return early.unstash(behavior(), early.size(), message -> message);
     }

@@ -24,6 +24,8 @@ public final class TickTimer<S, C, R> {
     /** The node whose tick was counted proposes the next one. The others wait a little longer. */
     private static final long FOR_OTHERS_NS = Pace.PERIOD_NS / 4;
 
+    private record Interruption(Pace pace, long atNs) {}
+
     /** Null if the machine has no use for ticks. */
     private final TimedMachine<S, C, R> machine;
 
@@ -34,6 +36,10 @@ public final class TickTimer<S, C, R> {
     /** Null while there are no ticks. */
     private Pace pace;
 
+    /** Null unless the pace can be resumed when the replica serves again. */
+    private Interruption interruption;
+
+    private long replacements;
     private RingId ring;
     private boolean isFirst;
 
@@ -50,18 +56,28 @@ public final class TickTimer<S, C, R> {
         releasedNs = clock.nowNs();
     }
 
-    void onView(final View<S> view) {
+    void onObserved(final Observation<S> observation) {
         if (machine == null) {
             return;
         }
+        final View<S> view = observation.view();
         final Timed time = machine.timeOf(view.state());
         final boolean isRunning = view.isServing() && time.isTimed();
         if (pace != null && !(isRunning && view.ring().equals(ring))) {
+            interruption = new Interruption(pace, clock.nowNs());
             stop();
         }
+        if (!time.isTimed() || observation.replacements() != replacements) {
+            // The last tick that this node has seen may be one that the others never had.
+            interruption = null;
+        }
+        replacements = observation.replacements();
         if (isRunning && pace == null) {
             ring = view.ring();
-            pace = new Pace(time, clock.nowNs());
+            pace = interruption == null
+                    ? new Pace(time, clock.nowNs())
+                    : interruption.pace.resumed(time, interruption.atNs, clock.nowNs());
+            interruption = null;
             await(0);
         } else if (isRunning) {
             final long before = pace.next();

@@ -31,6 +31,7 @@ final class PaceTest {
     private enum Beside {
         NOTHING,
         RESTARTS,
+        INTERRUPTIONS,
         OLDER_TICKS,
         OLDER_WRITES
     }
@@ -64,6 +65,26 @@ final class PaceTest {
         }
 
         assertThat(next.tick()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldGoOnWithTheSecondThatAnInterruptionHasCut() {
+        final MapState state =
+                MapState.EMPTY.write(put(0, 60, 0), WRITER, Place.NONE).state();
+
+        final Pace pace = new Pace(state, 0).resumed(state, 700 * MILLI, 5_000 * MILLI);
+
+        assertThat(pace.untilDueNs(5_000 * MILLI)).isEqualTo(300 * MILLI);
+    }
+
+    @Test
+    void shouldWaitAWholeSecondAfterAStall() {
+        final MapState state =
+                MapState.EMPTY.write(put(0, 60, 0), WRITER, Place.NONE).state();
+
+        final Pace pace = new Pace(state, 0).resumed(state, 3_000 * MILLI, 5_000 * MILLI);
+
+        assertThat(pace.untilDueNs(5_000 * MILLI)).isEqualTo(Pace.PERIOD_NS);
     }
 
     private static MapCommand.Write put(final long key, final int seconds, final int spare) {
@@ -102,6 +123,9 @@ final class PaceTest {
             if (beside == Beside.RESTARTS && random.nextInt(4_000) == 0) {
                 state = MapState.of(state.entries(), state.tick());
                 pace = new Pace(state, nowMs * MILLI);
+            }
+            if (beside == Beside.INTERRUPTIONS && random.nextInt(100) == 0) {
+                pace = pace.resumed(state, nowMs * MILLI, nowMs * MILLI);
             }
             while (!ring.isEmpty() && ring.peek().atMs <= nowMs) {
                 final MapCommand command = ring.remove().command;

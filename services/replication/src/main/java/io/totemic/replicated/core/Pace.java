@@ -37,6 +37,21 @@ public final class Pace {
         dueNs = nowNs + PERIOD_NS;
     }
 
+    /**
+     * The pace after an interruption, for a state that continues the last one. The second that had begun goes on, or
+     * no time would pass while the ring changes every second. If a tick was long overdue, the ring had stalled,
+     * and holders get a whole second to refresh their entries.
+     */
+    public Pace resumed(final Timed state, final long interruptedNs, final long nowNs) {
+        final long restNs = untilDueNs(interruptedNs);
+        final Pace next = new Pace(state, nowNs);
+        next.tick = tick;
+        next.starts = starts;
+        next.dueNs = nowNs + (restNs > -NEAR_NS ? restNs : PERIOD_NS);
+        next.onState(state, nowNs);
+        return next;
+    }
+
     /** The same replica shows a later state, and has served all the time. */
     public void onState(final Timed state, final long nowNs) {
         final long passed = state.tick() - tick;

@@ -131,4 +131,22 @@ final class MapLatenessTest {
         assertThat(interruptions).hasSize(3);
         assertThat(late).hasSize(ENTRIES).allSatisfy(each -> assertThat(each).isBetween(Duration.ZERO, most));
     }
+
+    /** Seed 312310269404 of the application: a job waited for ever for the second after its failure. */
+    @SimulatedTest(seeds = 2)
+    void shouldEndEntriesWhileTheRingChangesSeveralTimesASecond(final SimulatedCluster simulated) {
+        final int framesOfARing = 100;
+        open(simulated.beginRingsBehind(-framesOfARing));
+        final Duration ttl = Duration.ofSeconds(3);
+        final Duration began = cluster.now();
+        cluster.await(maps.get(1).put("short", 0L, Lifetime.ttl(ttl)), A_WHILE);
+
+        for (long write = 0; maps.get(1).local().containsKey("short"); write++) {
+            assertThat(cluster.now().minus(began)).isLessThan(A_WHILE);
+            maps.get(1).put("busy", write);
+            cluster.runFor(Duration.ofMillis(20));
+        }
+
+        assertThat(cluster.now().minus(began)).isGreaterThan(ttl);
+    }
 }
