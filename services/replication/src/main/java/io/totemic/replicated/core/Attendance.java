@@ -29,9 +29,14 @@ final class Attendance {
     private final Set<GroupMember> stalled = new TreeSet<>();
     private final Map<GroupMember, ReplicaMessage.Troubles> troubles = new TreeMap<>();
     private final Set<GroupMember> slowSources = new TreeSet<>();
+
+    /** Unlike the rest, this outlasts a configuration: the members that have said nothing since they stood aside. */
+    private final Set<GroupMember> absent = new TreeSet<>();
+
     private boolean isSupported;
 
     void onConfiguration(final GroupConfiguration configuration) {
+        absent.removeIf(member -> !configuration.transitionalSet().contains(member.node()));
         if (configuration.isRegular()) {
             isSupported = configuration.capabilities().has(Capability.STANDING_ASIDE);
             aside.clear();
@@ -63,6 +68,18 @@ final class Attendance {
         return notice instanceof ReplicaMessage.Aside
                 ? aside.add(sender)
                 : notice instanceof ReplicaMessage.Back && aside.remove(sender);
+    }
+
+    /** The replica itself has sent a message, so it may take part in a round and be given locks. */
+    void onHeard(final GroupMember sender) {
+        absent.remove(sender);
+    }
+
+    /** Whether this member, which stands aside, is not just repeating that on a new ring. */
+    boolean beginAbsence(final GroupMember member) {
+        // A node has one replica at a time.
+        absent.removeIf(other -> other.node().equals(member.node()) && !other.equals(member));
+        return absent.add(member);
     }
 
     void onSignOfLife(final GroupMember sender) {

@@ -419,6 +419,9 @@ public final class Replica {
         final ReplicaMessage message = ReplicaMessage.decode(delivered.payload());
         final GroupMember sender = delivered.sender();
         attendance.onSignOfLife(sender);
+        if (!(message instanceof ReplicaMessage.Aside || message instanceof ReplicaMessage.Stalled)) {
+            attendance.onHeard(sender);
+        }
         if (message instanceof ReplicaMessage.Notice notice) {
             onNotice(sender, notice, out);
         } else if (attendance.isAside(sender) && !sender.equals(self)) {
@@ -449,7 +452,7 @@ public final class Replica {
         rounds.onMembersChanged(out);
         if (attendance.isAside(sender) && sender.equals(self)) {
             rounds.onAside(out);
-        } else if (attendance.isAside(sender)) {
+        } else if (attendance.isAside(sender) && attendance.beginAbsence(sender)) {
             otherAbsences++;
         }
         deadlines.onMembersChanged();

@@ -13,6 +13,7 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.lock.ProxyLock;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.queue.Job;
@@ -292,6 +293,26 @@ final class SickHolderTest {
             assertThat(cluster.await(client.totemic().acquire("b", Mode.EXCLUSIVE, null), LIMIT))
                     .isPresent();
             assertThat(client.node().orElseThrow()).isNotEqualTo(sick);
+        });
+    }
+
+    /** Seed 617764132284 of the application: each ring began the takeover delay anew. */
+    @Test
+    void shouldTakeBackTheLockOfABlockedHolderWhileTheRingChangesEverySecond() {
+        check(() -> {
+            final ServicePerNode<Locks> locks = startWithLocks();
+            cluster.await(acquire(locks.on(3)), LIMIT);
+            final CompletableFuture<Locks.Held> next = acquire(locks.on(2));
+            final RingId first = cluster.view(1).ringId();
+
+            cluster.blockReplicas(3).runFor(FOUND_WITHIN);
+            cluster.every(Duration.ofSeconds(1), () -> {
+                final RingId ring = cluster.view(1).ringId();
+                cluster.totemic(1).services().renewRing(ring, ring.seq() + 1);
+            });
+
+            cluster.await(next, passedOnWithin());
+            assertThat(cluster.view(1).ringId()).isNotEqualTo(first);
         });
     }
 }
