@@ -139,7 +139,8 @@ public enum RareBranch {
     /** A ring has quorum without a majority, and absent nodes may have had a later one. */
     ROUND_AWAITS_YOUNGER_RING,
     /** A recovery is forced on a ring that is quorate but not primary. */
-    RECOVERY_AWAITS_YOUNGER_RING,
+    RECOVERY_AWAITS_YOUNGER_RING("Only options such as two_node make such a ring, and no history with them forces a"
+            + " recovery. GrowingTokensTest does."),
     /** The states of a round count only on the next ring. */
     ROUND_WAITS_FOR_NEXT_RING,
     /** The first member opens a round again, because another member has opened one with an older roster. */
@@ -159,7 +160,8 @@ public enum RareBranch {
     /** A command of this replica is delivered after a missing frame. */
     REPLICA_STOPS_AT_GAP,
     /** The members continue without a file that is readable. */
-    FILE_LOSES_ITS_SAY,
+    FILE_LOSES_ITS_SAY("No history has two lives under one identity, as a copy of a whole cluster has."
+            + " OtherLifeTest builds them."),
 
     // Maps
     /** A call carries the token of an earlier holder. */
@@ -183,7 +185,9 @@ public enum RareBranch {
     FORGOTTEN_REQUEST_FOUND,
 
     /** A request that was sent twice holds the lock again after a loss. */
-    LOCK_HELD_UNDER_ANOTHER_TOKEN,
+    LOCK_HELD_UNDER_ANOTHER_TOKEN(
+            "No history can hold back the second copy of a request until the first has lost its lock."
+                    + " TableRequestsTest does."),
 
     /** A suspended holder gets its lock back, because nobody had it meanwhile. */
     SUSPENDED_HOLDER_CONTINUES,

@@ -220,6 +220,19 @@ public record FaultProfile(
     public static final FaultProfile SILENT_LINKS =
             new FaultProfile("silent-links", LinkConditions.CALM, 0, Map.of(), false, true);
 
+    /** Slow nodes leave and are killed several times a second, so that rings end while they are still being formed. */
+    public static final FaultProfile OVERLAPS = new FaultProfile(
+            "overlaps",
+            LinkConditions.ROUGH,
+            SECOND_NS / 7,
+            weigh().with(FaultKind.SLOW, 8)
+                    .with(FaultKind.LEAVE, 3)
+                    .with(FaultKind.WILL, 2)
+                    .with(FaultKind.DATA_DEAF, 1)
+                    .with(FaultKind.BROKEN_RECOVERY, 1)
+                    .map,
+            true);
+
     /** All profiles. */
     public static final List<FaultProfile> ALL = List.of(
             DEFAULT,
@@ -239,7 +252,8 @@ public record FaultProfile(
             ERRORS,
             WILLS,
             SILENCE,
-            SILENT_LINKS);
+            SILENT_LINKS,
+            OVERLAPS);
 
     private FaultProfile(
             final String name,

@@ -69,7 +69,7 @@ final class ExploreCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "KIND=N",
             description = "Shares of the time. By default application and people have 24, each other history 2,"
-                    + " and each profile 1. With 0 a kind is left out.")
+                    + " faults:overlaps 6, and each other profile 1. With 0 a kind is left out.")
     private Map<String, Integer> weights = Map.of();
 
     @Override

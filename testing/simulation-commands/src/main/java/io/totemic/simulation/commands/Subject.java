@@ -117,9 +117,10 @@ interface Subject {
             return "faults:" + profile.name();
         }
 
+        /** The moments in which one formation of a ring overtakes another last only microseconds. */
         @Override
         public int defaultWeight() {
-            return 1;
+            return profile.equals(FaultProfile.OVERLAPS) ? 6 : 1;
         }
 
         private SimulationOptions optionsOf(final long seed) {

@@ -42,7 +42,10 @@ public final class ApplicationRun {
                 setup,
                 new Hosts(cluster, surroundings.fileOf()),
                 new TimeLimits(
-                        surroundings.fileOf().apply(setup.nodes()).totem(),
+                        surroundings
+                                .fileOf()
+                                .apply(setup.nodes(), Duration.ZERO)
+                                .totem(),
                         surroundings.silence(),
                         cluster.all().size()),
                 findings);

@@ -20,6 +20,8 @@ import java.util.function.Supplier;
 final class Disaster implements Episode {
     private static final Duration APART_MAX = Duration.ofSeconds(3);
 
+    private static final Duration HESITATION = Duration.ofSeconds(6);
+
     /** The ways in which the manual continues. */
     private enum Way {
         EXPECTED_VOTES,
@@ -83,6 +85,11 @@ final class Disaster implements Episode {
                         change instanceof VoteChange.Made made && made.verdict().isQuorate(),
                         () -> "Procedure: giving up the lost hosts ends with " + change);
         stage.runFor(stage.upTo(APART_MAX));
+        if (stage.isDrawn(2)) {
+            // An operator who is in no hurry, and changes the file last.
+            stage.runFor(HESITATION);
+            cast.operator().forceRecoveriesOn(stage.anyOf(survivors));
+        }
         cast.operator().reload(survivors);
         cast.operator().awaitRing();
         cast.operator().forceRecoveries();

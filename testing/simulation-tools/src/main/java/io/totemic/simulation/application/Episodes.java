@@ -30,6 +30,8 @@ final class Episodes {
             new Choice("backup and restore", 3, false, new Restore()),
             new Choice("change of key", 12, true, new Rekeying()),
             new Choice("destroy and create again", 4, true, new Recreation()),
+            new Choice("change of a timeout", 4, false, new Retiming()),
+            new Choice("locks opened again", 3, true, new Reopening()),
             new Choice("unused election", 4, true, new UnusedElection()));
 
     private Episodes() {}

@@ -12,12 +12,14 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The hosts of the cluster: which of them the nodelist names, and which are paused. */
 final class Hosts {
@@ -28,13 +30,15 @@ final class Hosts {
     private static final LinkConditions NETWORK = LinkConditions.CALM.delaying(HOP.toNanos() - JITTER_NS, JITTER_NS);
 
     private final SimulatedCluster cluster;
-    private final Function<NodeSet, ClusterConfig> fileOf;
+    private final BiFunction<NodeSet, Duration, ClusterConfig> fileOf;
     private final Map<NodeId, Duration> pausedUntil = new TreeMap<>();
     private final List<Consumer<NodeId>> onPause = new ArrayList<>();
     private NodeSet nodes = NodeSet.EMPTY;
+    private Duration consensusExtension = Duration.ZERO;
+    private Duration disksHangUntil = Duration.ZERO;
     private long repairs;
 
-    Hosts(final SimulatedCluster cluster, final Function<NodeSet, ClusterConfig> fileOf) {
+    Hosts(final SimulatedCluster cluster, final BiFunction<NodeSet, Duration, ClusterConfig> fileOf) {
         this.cluster = cluster;
         this.fileOf = fileOf;
     }
@@ -51,8 +55,13 @@ final class Hosts {
     /** Writes a configuration file with these nodes on each of their hosts. */
     void distribute(final NodeSet listed) {
         nodes = listed;
-        final ClusterConfig file = fileOf.apply(listed);
+        final ClusterConfig file = fileOf.apply(listed, consensusExtension);
         listed.forEach(node -> cluster.host(node.value()).edit(file));
+    }
+
+    /** The files that are written from now on have a {@code consensus} that is so much longer than usual. */
+    void extendConsensus(final Duration extension) {
+        consensusExtension = extension;
     }
 
     void start(final NodeSet started) {
@@ -99,10 +108,15 @@ final class Hosts {
         return cluster.now().compareTo(pausedUntil.getOrDefault(node, Duration.ZERO)) < 0;
     }
 
-    /** Waits for the end of all pauses, and ends all other faults of the hosts and their network. */
+    /** Disks work again, but a write that has just begun may still take this long. */
+    void awaitWritesAtNextRepair(final Duration hang) {
+        disksHangUntil = Collections.max(List.of(disksHangUntil, cluster.now().plus(hang)));
+    }
+
+    /** Waits for the end of all pauses and hung writes, and ends all other faults of the hosts and their network. */
     void heal() {
         repairs++;
-        pausedUntil.values().stream()
+        Stream.concat(pausedUntil.values().stream(), Stream.of(disksHangUntil))
                 .max(Duration::compareTo)
                 .filter(end -> end.compareTo(cluster.now()) > 0)
                 .ifPresent(end -> cluster.runFor(end.minus(cluster.now())));

@@ -116,17 +116,17 @@ final class Operator {
         hosts.distribute(listed);
         final NodeId node = stage.anyOf(listed.and(stage.cluster().up()));
         final NodeId slow = stage.anyOf(listed);
-        if (stage.isDrawn(4)) {
+        final Duration hang = stage.isDrawn(4) ? stage.limits().exclusion().plusSeconds(1) : Duration.ZERO;
+        if (!hang.isZero()) {
             stage.findings().tell("the disk of node " + slow + " hangs for a while");
-            stage.cluster()
-                    .act(new Action.SlowDisk(
-                            slow, stage.limits().exclusion().plusSeconds(1).toNanos()));
+            stage.cluster().act(new Action.SlowDisk(slow, hang.toNanos()));
         }
         final ReloadResult result =
                 repeat(() -> stage.totemic(node).services().reload(), ReloadResult.TryAgain.class::isInstance);
         stage.findings().check(result instanceof ReloadResult.Made, () -> "Procedure: a reload ends with " + result);
         // The nodes store the change a moment after they have applied their files.
         stage.cluster().runFor(STORING).act(new Action.SlowDisk(slow, 0));
+        hosts.awaitWritesAtNextRepair(hang);
     }
 
     /** Gives a command again for as long as its answer asks for that. */
@@ -176,14 +176,19 @@ final class Operator {
         final NodeId node = stage.anyOf(hosts.nodes());
         stage.await("Procedure", TimeLimits.RETURN, () -> {
             stage.runFor(stage.upTo(Duration.ofSeconds(1)));
-            for (final Replicas.Status status : refusalsOn(node)) {
-                if (StateCommands.isDurable(status.group())
-                        && stage.resultOf(stage.totemic(node).replicas().forceRecovery(status.group()))) {
-                    stage.findings().count("forced recoveries");
-                    stage.findings().tell("forced recovery of " + status.group());
-                }
-            }
+            forceRecoveriesOn(node);
             return complaintOfAny(this::complaintOf);
         });
+    }
+
+    /** Forces the recovery of each map, queue and topic that refuses calls on this node, once. */
+    void forceRecoveriesOn(final NodeId node) {
+        for (final Replicas.Status status : refusalsOn(node)) {
+            if (StateCommands.isDurable(status.group())
+                    && stage.resultOf(stage.totemic(node).replicas().forceRecovery(status.group()))) {
+                stage.findings().count("forced recoveries");
+                stage.findings().tell("forced recovery of " + status.group());
+            }
+        }
     }
 }

@@ -48,9 +48,9 @@ final class ApplicationHistory implements History {
         return violations;
     }
 
-    private ClusterConfig fileOf(final NodeSet nodes) {
+    private ClusterConfig fileOf(final NodeSet nodes, final Duration consensusExtension) {
         return Replacement.fileOf(nodes.asList().stream().map(NodeId::value).toList())
-                .config(variation);
+                .config(variation, consensusExtension);
     }
 
     @Override

@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.AgreedRoster;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
 import java.util.SortedMap;
@@ -61,10 +62,19 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
         return config(variation, "");
     }
 
+    /** The same with a {@code consensus} that is so much longer than the default. */
+    ClusterConfig config(final Variation variation, final Duration consensusExtension) {
+        final long consensusMs = config(variation).totem().consensusMs() + consensusExtension.toMillis();
+        return config(variation, "consensus: " + consensusMs, "");
+    }
+
     /** The same with these lines in the section quorum. */
     ClusterConfig config(final Variation variation, final String quorumOptions) {
-        final StringBuilder text = new StringBuilder(
-                """
+        return config(variation, "", quorumOptions);
+    }
+
+    private ClusterConfig config(final Variation variation, final String totemOptions, final String quorumOptions) {
+        final StringBuilder text = new StringBuilder("""
                 totem {
                   version: 2
                   cluster_name: %s
@@ -72,13 +82,15 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
                   token: 1000
                   token_coefficient: 0
                   link_mode: %s
+                  %s
                 }
                 quorum {
                   provider: corosync_votequorum
                   %s
                 }
                 nodelist {
-                """.formatted(name, variation.keys().getOrDefault("link_mode", "passive"), quorumOptions));
+                """.formatted(
+                        name, variation.keys().getOrDefault("link_mode", "passive"), totemOptions, quorumOptions));
         votes.forEach((node, own) -> text.append("node {\n nodeid: " + node + "\n ring0_addr: 127.0.0." + node
                 + (variation.links() == Variation.Links.ONE ? "" : "\n ring1_addr: 127.0.1." + node)
                 + "\n quorum_votes: " + own + "\n}\n"));

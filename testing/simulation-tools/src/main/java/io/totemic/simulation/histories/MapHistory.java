@@ -43,6 +43,9 @@ final class MapHistory implements History {
     /** So small that every state is sent in several chunks. */
     private static final int CHUNK_BYTES = 8;
 
+    /** So small that the commands of a few seconds outrun a replica that waits for a state. */
+    private static final int HELD_BACK_BYTES = 1024;
+
     /** An operation that a client has called. */
     record Call(int number, String client, long calledNs, MapMachine.Change change) {}
 
@@ -92,14 +95,12 @@ final class MapHistory implements History {
 
     @Override
     public List<String> run() {
-        final PerNode<Command<SortedMap<Integer, Long>, MapMachine.Change, Long>> replicas = cluster.spawnOnEach(
-                "replica",
-                node -> ReplicatedStateMachine.create(
-                        node,
-                        "map",
-                        new MapMachine(),
-                        ReplicationSettings.of(MapMachine.CHANGES, countingReceived())
-                                .withChunkBytes(CatchUps.chunkBytes(cluster, CHUNK_BYTES))));
+        final HungEncoding encoding = new HungEncoding();
+        final PerNode<Command<SortedMap<Integer, Long>, MapMachine.Change, Long>> replicas =
+                cluster.spawnOnEach("replica", node -> {
+                    encoding.prepare(node);
+                    return ReplicatedStateMachine.create(node, "map", new MapMachine(), settings());
+                });
         cluster.spawnOnEach("watcher", node -> {
             knowing.remove(node.self());
             views.remove(node.self());
@@ -124,6 +125,10 @@ final class MapHistory implements History {
         if (variation.hasBlockedReplicas() && !isMixed && cluster.all().size() == 3) {
             outdateABlockedReplica();
         }
+        if (variation.hasBlockedReplicas() && !isMixed) {
+            encoding.inject(cluster);
+            cluster.runFor(LAST);
+        }
         isClosed = true;
         cluster.runFor(LAST);
         checkRest();
@@ -138,6 +143,20 @@ final class MapHistory implements History {
             }
         }
         return mistakes;
+    }
+
+    private ReplicationSettings<SortedMap<Integer, Long>, MapMachine.Change> settings() {
+        final var usual = ReplicationSettings.of(MapMachine.CHANGES, countingReceived());
+        return new ReplicationSettings<>(
+                usual.commands(),
+                usual.states(),
+                usual.replicas(),
+                CatchUps.chunkBytes(cluster, CHUNK_BYTES),
+                usual.waitingBytesMax(),
+                variation.hasBlockedReplicas() ? HELD_BACK_BYTES : usual.heldBackBytesMax(),
+                usual.windowBytes(),
+                usual.newLife(),
+                usual.handOver());
     }
 
     /**

@@ -70,7 +70,10 @@ final class PeopleHistory implements History {
         operator.nodes().forEach(operator::start);
         cluster.runFor(FIRST);
         if (cluster.random().nextBoolean()) {
-            final FaultProfile profile = FaultProfile.ALL.get(cluster.random().nextInt(FaultProfile.ALL.size()));
+            // The list is fixed, so that the seeds of tests stay the same runs when a profile is added.
+            final List<FaultProfile> profiles =
+                    FaultProfile.ALL.subList(0, FaultProfile.ALL.indexOf(FaultProfile.OVERLAPS));
+            final FaultProfile profile = profiles.get(cluster.random().nextInt(profiles.size()));
             final Scenario scenario =
                     profile.scenario(cluster.seed(), cluster.all().size(), FAULTS.toNanos());
             cluster.degrade(cluster.all(), cluster.all(), scenario.network());
