@@ -176,7 +176,8 @@ public enum RareBranch {
     LOCK_COMMAND_WITHOUT_OUTCOME,
 
     /** The table begins anew while a request is on its way. */
-    TABLE_BEGINS_ANEW_UNDER_A_REQUEST,
+    TABLE_BEGINS_ANEW_UNDER_A_REQUEST("In the histories a table begins anew only after the lease of its node has"
+            + " ended, which ends such a request first. TableRequestsTest has the other order."),
 
     /** The table was interrupted between a request and its answer. */
     LOCK_ANSWER_OVERTAKEN,
