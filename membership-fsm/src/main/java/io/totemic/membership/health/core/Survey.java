@@ -36,6 +36,9 @@ public final class Survey {
     /** A path on which long trials are known to fail is tried again after so many rounds. */
     private static final int ROUNDS_PER_RETRIAL = 10;
 
+    /** When some path has lacked a long trial for so many rounds, all members try theirs. */
+    private static final int ROUNDS_UNTIL_ALL_TRY = 3;
+
     private static final int DISTANCE_MAX_MS = 0xFFFF;
 
     private final NodeId self;
@@ -47,6 +50,7 @@ public final class Survey {
     private int round;
     private int longTrials;
     private int roundsUntilLong;
+    private long roundsWithLack;
 
     /** {@code longFrameBytes} is the length of the longest data frame that this node sends. */
     public Survey(final NodeId self, final int longFrameBytes) {
@@ -117,6 +121,14 @@ public final class Survey {
 
     private boolean isLongTrialDue() {
         roundsUntilLong--;
+        final boolean isAnyLacking = peers.values().stream()
+                .flatMap(peer -> peer.report().stream())
+                .anyMatch(report -> report.notes().stream().anyMatch(Trial.Note::lacksLongTrial));
+        roundsWithLack = isAnyLacking ? roundsWithLack + 1 : 0;
+        if (roundsWithLack == ROUNDS_UNTIL_ALL_TRY) {
+            // Otherwise a node that receives no long frames would share the blame with the first member that tries one.
+            return true;
+        }
         final int roundsSinceLong = ROUNDS_PER_LONG_TRIAL - roundsUntilLong;
         for (final TriedPeer peer : peers.values()) {
             final Trial.Note note =

@@ -100,6 +100,18 @@ final class SurveyTest {
         expectOnly(Symptom.TOKENS_LOST, TWO);
     }
 
+    /** Seed 131333147790 of the application: the fault began between the long trials of two members. */
+    @Test
+    void shouldNotBlameTheFirstMemberWhoseLongTrialMeetsADeafOne() {
+        run(2);
+        assertThat(List.of(longTrialsOf(ONE), longTrialsOf(TWO))).containsExactly(1L, 0L);
+        isLost = (trial, target) -> trial.isLong() && target.equals(THREE);
+
+        run(Survey.ROUNDS_PER_LONG_TRIAL);
+
+        expectOnly(Symptom.DATA_LOST, THREE);
+    }
+
     @Test
     void shouldNameBothEndsOfASinglePathOnWhichNothingArrives() {
         isLost = (trial, target) -> trial.sender().equals(TWO) && target.equals(THREE);
