@@ -13,8 +13,8 @@ import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  * <ul>
  *   <li>Linearizability: a call follows every write that was answered before it.
  *   <li>Order: the writes to one handle take effect in the order of their calls.
- *   <li>Durability: in the end the map has each confirmed write with its version, and no write that was refused.
+ *   <li>Durability: in the end the map has each confirmed write, and no write that was refused. A write keeps its
+ *       version, unless a new life has renumbered it because no survivor knew that it was confirmed.
  * </ul>
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the callbacks only record
@@ -111,9 +112,19 @@ final class WriteLedger {
 
     void checkEnd(final Snapshot<Long, byte[]> map) {
         confirmed.forEach((key, version) -> check(
-                map.get(key).map(Entry::version).equals(Optional.of(version)),
+                map.get(key)
+                        .map(Entry::version)
+                        .filter(found -> found.equals(version) || found.life() > version.life())
+                        .isPresent(),
                 () -> "Durability: write " + key + " was confirmed at " + version + ", but the map has "
                         + map.get(key).map(Entry::version)));
+        final List<Place> kept = confirmed.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .flatMap(write -> map.get(write.getKey()).map(Entry::version).stream())
+                .toList();
+        check(
+                kept.equals(kept.stream().sorted().distinct().toList()),
+                () -> "Order: a new life has changed the order of versions");
         refused.forEach(
                 key -> check(!map.containsKey(key), () -> "Durability: write " + key + " was refused, but is there"));
         for (final Handle handle : handles) {
