@@ -14,6 +14,7 @@ import io.totemic.storage.FrozenState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The operator takes a backup under load, and later restores it into a new cluster on any of the hosts. */
 final class Restore implements Episode {
@@ -28,7 +29,7 @@ final class Restore implements Episode {
         final Hosts hosts = stage.hosts();
         final Duration began = stage.now();
         final NodeId source = stage.anyOf(hosts.nodes());
-        final List<StateCommands.Saved> backup = backUp(stage, source);
+        final List<StateCommands.Saved> backup = backUp(cast, source);
         stage.runFor(stage.upTo(LATER_MAX));
         if (stage.isDrawn(2)) {
             hosts.crash(hosts.nodes());
@@ -52,14 +53,22 @@ final class Restore implements Episode {
         hosts.start(hosts.nodes());
     }
 
-    private static List<StateCommands.Saved> backUp(final Stage stage, final NodeId source) {
+    private static List<StateCommands.Saved> backUp(final Cast cast, final NodeId source) {
+        final Stage stage = cast.stage();
         final TotemicNode node = stage.totemic(source);
         final long takenAtMs = stage.cluster().wallClocks().now().toEpochMilli();
         final List<StateCommands.Saved> backup = new ArrayList<>();
         for (final Replicas.Status status : node.replicas().status()) {
             if (StateCommands.isDurable(status.group())) {
-                final ReplicaCommand.Exported exported =
-                        stage.resultOf(node.services().registry().export(status.group()));
+                // A backup fails while the ring changes.
+                final ReplicaCommand.Exported exported = cast.operator()
+                        .repeat(
+                                () -> node.services()
+                                        .registry()
+                                        .export(status.group())
+                                        .handle((state, failure) -> Optional.ofNullable(state)),
+                                Optional::isEmpty)
+                        .orElseThrow();
                 try (FrozenState state = exported.state()) {
                     backup.add(new StateCommands.Saved(
                             status.group(),

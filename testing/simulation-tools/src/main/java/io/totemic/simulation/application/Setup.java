@@ -39,6 +39,9 @@ record Setup(
 
     private static final int FRAMES_TO_WRAP_MAX = 1_000;
 
+    /** Every ring of a run is equally old, and one of them must last long enough to carry the largest state. */
+    private static final int FRAMES_FOR_A_FULL_BUDGET = 4_000;
+
     static Setup drawn(final NodeSet hosts, final SplittableRandom random) {
         final NodeSet nodes =
                 hosts.size() > NODES_MIN && random.nextInt(3) > 0 ? hosts.minus(anyOf(hosts, random)) : hosts;
@@ -48,9 +51,13 @@ record Setup(
                     case 1 -> NodeSet.of(anyOf(nodes, random));
                     default -> NodeSet.EMPTY;
                 };
-        final int framesToWrap = random.nextInt(FRAMES_TO_WRAP_MIN, FRAMES_TO_WRAP_MAX);
+        final int drawnFrames = random.nextInt(FRAMES_TO_WRAP_MIN, FRAMES_TO_WRAP_MAX);
+        final int age = random.nextInt(8);
+        final NodeSet busy = random.nextBoolean() ? NodeSet.of(anyOf(nodes, random)) : NodeSet.EMPTY;
+        final boolean hasSmallBudget = random.nextInt(4) == 0;
+        final int framesToWrap = drawnFrames + (hasSmallBudget ? FRAMES_FOR_A_FULL_BUDGET : 0);
         final int initialSeq =
-                switch (random.nextInt(8)) {
+                switch (age) {
                     case 0 -> Integer.MAX_VALUE - framesToWrap;
                     case 1, 2 -> -framesToWrap;
                     default -> 0;
@@ -58,9 +65,9 @@ record Setup(
         return new Setup(
                 nodes,
                 keepers,
-                random.nextBoolean() ? NodeSet.of(anyOf(nodes, random)) : NodeSet.EMPTY,
+                busy,
                 initialSeq,
-                random.nextInt(4) == 0,
+                hasSmallBudget,
                 random.nextInt(6) == 0,
                 random.nextInt(12) == 0,
                 Duration.ofMillis(random.nextBoolean() ? 1_000 : 2_500));

@@ -31,8 +31,12 @@ final class TimeLimits {
     static final Duration NAMING_OF_LONG_FRAMES = Duration.ofSeconds(55);
     static final Duration NAMING_OF_DISTANCE = Duration.ofSeconds(14);
 
-    /** A member with a longer round trip is distant, because the others are more than four times as near. */
-    static final Duration DISTANT = Duration.ofMillis(100);
+    /** A measured round trip includes up to a second on the clock of the peer, and is wrong by its drift. */
+    private static final Duration ROUND_TRIP_ERROR = Duration.ofMillis(Application.DRIFT_MAX_PER_MILLE);
+
+    /** A member with a longer round trip is distant, because the others seem more than four times as near. */
+    static final Duration DISTANT =
+            Hosts.HOP.multipliedBy(2).plus(ROUND_TRIP_ERROR).multipliedBy(4).plus(ROUND_TRIP_ERROR);
 
     /** An application's own turn: a request for a lock, a read, some work and a write. */
     private static final Duration TURN = Duration.ofMillis(1_500);
