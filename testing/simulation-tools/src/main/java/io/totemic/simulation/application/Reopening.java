@@ -56,7 +56,7 @@ final class Reopening implements Episode {
         tables.values().stream().map(Locks::closeAsync).toList().forEach(stage::resultOf);
     }
 
-    /** Tries locks until blocked replicas stand aside, and the table has begun anew. */
+    /** Tries locks for as long as blocked replicas may take to be named. */
     private static List<CompletionStage<Locks.Attempt>> keepTrying(final Stage stage, final Locks table) {
         final List<CompletionStage<Locks.Attempt>> attempts = new ArrayList<>();
         final Duration end = stage.now().plus(stage.limits().namingOfReplicas());
