@@ -130,7 +130,13 @@ public enum Capability {
      * Guarantees hold between the services: maps check fencing tokens, a new life gives new numbers to what was not
      * confirmed, and the streams of all members are tried while the ring is healthy.
      */
-    JOINT_GUARANTEES(37);
+    JOINT_GUARANTEES(37),
+
+    /**
+     * Frames get shorter after losses and are repeated in pieces, so that they pass a congested path. A reload can turn
+     * encryption on.
+     */
+    BUSY_NETWORKS(38);
 
     private final int number;
 
