@@ -132,7 +132,7 @@ public final class RetransmitTracker {
             tokenDelays.onRest();
         }
         wasReserved = token.isReserved();
-        tokenDelays.onToken(token.ringId(), nowNs, out);
+        tokenDelays.onToken(token.ringId(), settings.timers().tokenNs(), nowNs, out);
         if (!outcome.retransmissions().isEmpty()) {
             retransmittedFrames += outcome.retransmissions().size();
             out.add(new TrackerEffect.Retransmit(outcome.retransmissions()));

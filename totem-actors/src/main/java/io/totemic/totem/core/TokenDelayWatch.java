@@ -18,8 +18,9 @@ import java.util.TreeMap;
  * behind.
  *
  * <p>A member's delay is the time from the last frame of the member before it until its token arrives here. It is slow
- * when, for a second, its delays were at least three fifths of the rotation time and at least 5 ms on average. Each
- * member is judged by the next one, in rotations in which the member before it sent something.
+ * when, for a second or more, its delays were at least three fifths of the rotation time, and on average a hundredth of
+ * the token timeout and 5 ms. Each member is judged by the next one, in rotations in which the member before it sent
+ * something.
  */
 final class TokenDelayWatch {
 
@@ -27,6 +28,12 @@ final class TokenDelayWatch {
     static final long SLOW_DELAY_NS = 5_000_000L;
 
     private static final int VISITS_AT_LEAST = 5;
+
+    /** The token timeout says how much delay the operator expects of the hosts. */
+    private static final int SLOW_DELAYS_PER_TIMEOUT = 100;
+
+    /** A window must have room for enough visits of a slow member. */
+    private static final int SLOW_DELAYS_PER_WINDOW = 20;
 
     private final NodeId self;
     private final TreeMap<NodeId, Long> timesSlow = new TreeMap<>();
@@ -72,7 +79,7 @@ final class TokenDelayWatch {
     }
 
     /** A token was accepted. */
-    void onToken(final RingId tokenRing, final long nowNs, final Effects<TrackerEffect> out) {
+    void onToken(final RingId tokenRing, final long timeoutNs, final long nowNs, final Effects<TrackerEffect> out) {
         if (!tokenRing.equals(ringId) || watched.equals(self)) {
             return;
         }
@@ -85,8 +92,9 @@ final class TokenDelayWatch {
         }
         hasFrame = false;
         lastTokenNs = nowNs;
-        if (nowNs - windowBeganNs >= WINDOW_NS) {
-            judge(nowNs, out);
+        final long slowDelayNs = Math.max(SLOW_DELAY_NS, timeoutNs / SLOW_DELAYS_PER_TIMEOUT);
+        if (nowNs - windowBeganNs >= Math.max(WINDOW_NS, SLOW_DELAYS_PER_WINDOW * slowDelayNs)) {
+            judge(slowDelayNs, nowNs, out);
             beginWindow(nowNs);
         }
     }
@@ -108,9 +116,9 @@ final class TokenDelayWatch {
         visits = 0;
     }
 
-    private void judge(final long nowNs, final Effects<TrackerEffect> out) {
+    private void judge(final long slowDelayNs, final long nowNs, final Effects<TrackerEffect> out) {
         final boolean isSlowNow =
-                visits >= VISITS_AT_LEAST && delaysNs / visits >= SLOW_DELAY_NS && 5 * delaysNs >= 3 * rotationsNs;
+                visits >= VISITS_AT_LEAST && delaysNs / visits >= slowDelayNs && 5 * delaysNs >= 3 * rotationsNs;
         if (isSlowNow && !isSlow) {
             slowSinceNs = windowBeganNs;
             timesSlow.merge(watched, 1L, Long::sum);

@@ -24,6 +24,7 @@ class TokenDelayWatchTest {
     private final TokenDelayWatch watch = new TokenDelayWatch(node(1));
     private final List<TrackerEffect> effects = new ArrayList<>();
     private long nowNs = 7_000 * MILLISECOND;
+    private long timeoutNs = 500 * MILLISECOND;
 
     @BeforeEach
     void install() {
@@ -36,7 +37,7 @@ class TokenDelayWatchTest {
             watch.onFrame(node(sender), nowNs);
             nowNs += delayMs * MILLISECOND;
             final Effects<TrackerEffect> out = new Effects<>();
-            watch.onToken(RING, nowNs, out);
+            watch.onToken(RING, timeoutNs, nowNs, out);
             out.drainTo(effects::add);
         }
     }
@@ -47,6 +48,27 @@ class TokenDelayWatchTest {
 
         assertThat(effects).containsExactly(new TrackerEffect.ReportSlowMember(node(3), 8 * MILLISECOND));
         assertThat(watch.timesSlow()).containsOnlyKeys(node(3)).containsEntry(node(3), 1L);
+    }
+
+    @Test
+    void shouldBearTheDelaysOfABusyHostWithTheDefaultTimeout() {
+        timeoutNs = 3_000 * MILLISECOND;
+        rotate(2_000, 1, 7, 2);
+        rotate(2_000, 1, 29, 2);
+        assertThat(effects).isEmpty();
+
+        rotate(100, 1, 40, 2);
+        assertThat(watch.timesSlow()).containsOnlyKeys(node(3));
+    }
+
+    @Test
+    void shouldNameOnlyLongDelaysWithALongTimeout() {
+        timeoutNs = 30_000 * MILLISECOND;
+        rotate(200, 1, 250, 2);
+        assertThat(effects).isEmpty();
+
+        rotate(50, 1, 600, 2);
+        assertThat(watch.timesSlow()).containsOnlyKeys(node(3));
     }
 
     @Test
@@ -101,7 +123,7 @@ class TokenDelayWatchTest {
         watch.onRing(RING, nodes(1, 3));
         for (int i = 0; i < 200; i++) {
             final Effects<TrackerEffect> out = new Effects<>();
-            watch.onToken(RING, nowNs, out);
+            watch.onToken(RING, timeoutNs, nowNs, out);
             out.drainTo(effects::add);
             watch.onOriginated(nowNs);
             nowNs += 8 * MILLISECOND;
