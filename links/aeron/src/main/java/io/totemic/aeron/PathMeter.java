@@ -21,10 +21,7 @@ final class PathMeter {
     }
 
     private final Map<Kind, Counts> counts = new EnumMap<>(Kind.class);
-    private long minNs;
-    private long meanNs;
-    private long maxNs;
-    private int samples;
+    private final LatencyMeter latency = new LatencyMeter();
     private int upCount;
     private int downCount;
 
@@ -53,11 +50,8 @@ final class PathMeter {
         counted.receivedBytes += bytes;
     }
 
-    void onRoundTrip(final long roundTripNs, final int precision) {
-        minNs = samples == 0 ? roundTripNs : Math.min(minNs, roundTripNs);
-        maxNs = Math.max(maxNs, roundTripNs);
-        samples = Math.min(samples, precision - 1) + 1;
-        meanNs += (roundTripNs - meanNs) / samples;
+    void onRoundTrip(final long roundTripNs, final long nowNs, final int precision) {
+        latency.onRoundTrip(roundTripNs, nowNs, precision);
     }
 
     /** Returns whether this is a change. */
@@ -86,7 +80,7 @@ final class PathMeter {
     }
 
     LinkStatus.Latency latency() {
-        return new LinkStatus.Latency(minNs, meanNs, maxNs, samples);
+        return latency.figures();
     }
 
     Map<Kind, LinkStatus.Traffic> traffic() {

@@ -277,11 +277,11 @@ final class PeerPaths {
         peer.unconfirmedBytes = 0;
         peer.impassablePings = peer.search.isPassable() ? 0 : peer.impassablePings + 1;
         if (!link.isPinged()) {
-            link.onRoundTrip(node, peer.pings.roundTripNs(ping, nowNs));
+            link.onRoundTrip(node, peer.pings.roundTripNs(ping, nowNs), nowNs);
         } else if (peer.search.isPassable()) {
             final long roundTripNs = monitor.choice(node).onAnswer(link.number(), peer.pings.label(ping), nowNs);
             if (roundTripNs >= 0) {
-                link.onRoundTrip(node, roundTripNs);
+                link.onRoundTrip(node, roundTripNs, nowNs);
             }
         } else if (peer.impassablePings > IMPASSABLE_PINGS) {
             peer.pings.onRefused("it passes pings, but no packet long enough for data; check its MTU", nowNs);

@@ -130,8 +130,8 @@ final class UdpLink implements AutoCloseable {
         return meters.get(node);
     }
 
-    void onRoundTrip(final int node, final long roundTripNs) {
-        meter(node).onRoundTrip(roundTripNs, config.pingPrecision());
+    void onRoundTrip(final int node, final long roundTripNs, final long nowNs) {
+        meter(node).onRoundTrip(roundTripNs, nowNs, config.pingPrecision());
     }
 
     /** Sends the path probes that are due. */
