@@ -67,6 +67,11 @@ final class LinuxHost implements WatchedHost {
     }
 
     @Override
+    public boolean staysArmedAfterCrash() {
+        return armed.staysArmedAfterCrash();
+    }
+
+    @Override
     public void feed() throws IOException {
         armed.feed();
     }

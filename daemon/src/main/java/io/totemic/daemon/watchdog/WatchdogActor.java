@@ -162,6 +162,13 @@ final class WatchdogActor extends AbstractBehavior<WatchdogActor.Command> {
                     seconds == 0 ? "unknown" : seconds + " s",
                     config.timeoutSeconds());
         }
+        if (!host.staysArmedAfterCrash()) {
+            WD.warn(
+                    "Watchdog {} does not reset this host if the daemon crashes or is killed, because its driver has"
+                            + " no magic close. Use another device, such as that of softdog, or load the driver with"
+                            + " nowayout=1",
+                    device);
+        }
     }
 
     /** Logs each error once. The next look tries again, because the module of the device may be loaded later. */

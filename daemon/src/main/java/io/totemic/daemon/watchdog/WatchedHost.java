@@ -28,6 +28,9 @@ interface WatchedHost {
     /** Opens and arms a device, and returns its timeout in seconds; 0 if that is unknown. */
     int arm(String device, int timeoutSeconds) throws IOException;
 
+    /** Whether the armed device resets the host also if the daemon crashes. */
+    boolean staysArmedAfterCrash();
+
     void feed() throws IOException;
 
     void disarm();

@@ -6,6 +6,10 @@ package io.totemic.daemon.watchdog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.totemic.config.ResourcesConfig;
 import io.totemic.daemon.watchdog.core.ResourceWatch;
 import io.totemic.ipc.linux.HostPower;
@@ -26,6 +30,7 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 @Tag("full")
 final class WatchdogActorTest {
@@ -42,6 +47,7 @@ final class WatchdogActorTest {
         private CompletableFuture<SortedMap<String, String>> answer =
                 CompletableFuture.completedFuture(new TreeMap<>());
         private boolean hasDevice = true;
+        private boolean hasMagicClose = true;
         private double load;
 
         @Override
@@ -64,6 +70,11 @@ final class WatchdogActorTest {
             }
             calls.add("arm " + timeoutSeconds);
             return timeoutSeconds;
+        }
+
+        @Override
+        public boolean staysArmedAfterCrash() {
+            return hasMagicClose;
         }
 
         @Override
@@ -124,6 +135,32 @@ final class WatchdogActorTest {
 
         host.answer = CompletableFuture.failedFuture(new IllegalStateException("the node has failed"));
         assertThat(nextCalls()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfADeviceThatACrashStopsAndStillFeedIt() {
+        final Logger log = (Logger) LoggerFactory.getLogger("totemic.WD");
+        final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            start(DEVICE);
+            assertThat(nextCalls()).containsExactly("arm 6", "feed");
+            assertThat(lines.list).noneMatch(line -> line.getLevel().equals(Level.WARN));
+
+            host.hasMagicClose = false;
+            actor.tell(new WatchdogActor.Configure(config("watchdog_device: /dev/another-of-the-test\n")));
+
+            assertThat(nextCalls()).containsExactly("disarm", "arm 6", "feed");
+            assertThat(lines.list)
+                    .filteredOn(line -> line.getLevel().equals(Level.WARN))
+                    .extracting(ILoggingEvent::getFormattedMessage)
+                    .singleElement()
+                    .asString()
+                    .contains("/dev/another-of-the-test does not reset this host if the daemon crashes", "nowayout");
+        } finally {
+            log.detachAppender(lines);
+        }
     }
 
     @Test

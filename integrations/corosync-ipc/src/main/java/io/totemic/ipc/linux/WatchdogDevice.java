@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 
 /**
- * A watchdog device of Linux, which resets the host unless it is fed in time. Opening the device arms it, and it stays
- * armed if this process ends without {@link #disarm}. Not thread-safe. Source: the kernel's watchdog API.
+ * A watchdog device of Linux, which resets the host unless it is fed in time. Opening the device arms it. Not thread-safe.
+ * Source: the kernel's watchdog API.
  */
 public final class WatchdogDevice {
     private static final long GET_SUPPORT = 0x80285700L;
@@ -18,10 +18,21 @@ public final class WatchdogDevice {
     private static final long GET_TIMEOUT = 0x80045707L;
     private static final byte MAGIC_CLOSE = 'V';
 
-    private final Descriptor descriptor;
-    private final NativeMemory argument = new NativeMemory(SUPPORT_BYTES);
+    /** WDIOF_MAGICCLOSE, among the options with which the answer to {@link #GET_SUPPORT} begins. */
+    private static final int HAS_MAGIC_CLOSE = 0x100;
 
-    private WatchdogDevice(final Descriptor descriptor) {
+    /** The requests to a driver, which tests answer themselves. */
+    interface Driver {
+        boolean control(int descriptor, long request, NativeMemory argument);
+    }
+
+    private final Descriptor descriptor;
+    private final Driver driver;
+    private final NativeMemory argument = new NativeMemory(SUPPORT_BYTES);
+    private int options;
+
+    private WatchdogDevice(final Descriptor descriptor, final Driver driver) {
+        this.driver = driver;
         this.descriptor = descriptor;
     }
 
@@ -31,16 +42,29 @@ public final class WatchdogDevice {
      * @throws IOException if the device cannot be opened or is no watchdog; nothing is written to it then
      */
     public static WatchdogDevice arm(final String path) throws IOException {
+        return arm(path, (number, request, argument) -> LibC.ioctl(number, request, argument.address()) == 0);
+    }
+
+    static WatchdogDevice arm(final String path, final Driver driver) throws IOException {
         final int number = LibC.open(path, LibC.O_WRONLY | LibC.O_NONBLOCK | LibC.O_CLOEXEC, 0);
         if (number < 0) {
             throw lastError();
         }
-        final WatchdogDevice device = new WatchdogDevice(new Descriptor(number));
+        final WatchdogDevice device = new WatchdogDevice(new Descriptor(number), driver);
         if (!device.control(GET_SUPPORT)) {
             device.descriptor.close();
             throw new IOException("it does not answer as a watchdog does");
         }
+        device.options = device.argument.buffer().getInt(0, ByteOrder.nativeOrder());
         return device;
+    }
+
+    /**
+     * Whether the device stays armed if this process ends without {@link #disarm}. The kernel stops any other device
+     * when it is closed, unless its driver was loaded with {@code nowayout}.
+     */
+    public boolean staysArmedAfterCrash() {
+        return (options & HAS_MAGIC_CLOSE) != 0;
     }
 
     /** Asks for a timeout, and returns the one that the device has; not every device can be set. 0 if unknown. */
@@ -74,7 +98,7 @@ public final class WatchdogDevice {
     }
 
     private boolean control(final long request) {
-        return LibC.ioctl(descriptor.number(), request, argument.address()) == 0;
+        return driver.control(descriptor.number(), request, argument);
     }
 
     private static IOException lastError() {
