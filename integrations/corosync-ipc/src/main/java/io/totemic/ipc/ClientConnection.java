@@ -43,9 +43,6 @@ abstract class ClientConnection extends AbstractBehavior<ClientConnection.Comman
     /** What may wait for a client of a service without back-pressure. */
     private static final long BACKLOG_MAX_BYTES = 8L * 1024 * 1024;
 
-    /** A client that holds others back and reads nothing for this long is disconnected. */
-    private static final long HANGS_NS = TimeUnit.SECONDS.toNanos(10);
-
     private enum Turn implements Command {
         /** The socket can be read. */
         READABLE,
@@ -129,6 +126,11 @@ abstract class ClientConnection extends AbstractBehavior<ClientConnection.Comman
         return false;
     }
 
+    /** A client that holds others back and reads nothing for this long is disconnected. */
+    long patienceNs() {
+        return Long.MAX_VALUE;
+    }
+
     /** Whether more waits for this client than the node can keep. */
     boolean isOverflowing() {
         return channel.waitingBytes() > (channel.budget().isTight() ? ClientChannel.PREPAID_BYTES : BACKLOG_MAX_BYTES);
@@ -195,11 +197,12 @@ abstract class ClientConnection extends AbstractBehavior<ClientConnection.Comman
             holdingBackSinceNs = lastReadNs;
         } else if (!isHoldingBack()) {
             holdingBackSinceNs = System.nanoTime();
-        } else if (System.nanoTime() - holdingBackSinceNs > HANGS_NS && channel.waitingEvents() > 0) {
+        } else if (System.nanoTime() - holdingBackSinceNs > patienceNs() && channel.waitingEvents() > 0) {
             LOG.warn(
-                    "Process {} has read nothing for {} s while {} events wait for it: it is disconnected",
+                    "Process {} has read nothing for {} s while {} events wait for it: it is disconnected. If it"
+                            + " may pause for longer, raise totem.token",
                     channel.socket().peer().pid(),
-                    TimeUnit.NANOSECONDS.toSeconds(HANGS_NS),
+                    TimeUnit.NANOSECONDS.toSeconds(patienceNs()),
                     channel.waitingEvents());
             channel.drop();
         }

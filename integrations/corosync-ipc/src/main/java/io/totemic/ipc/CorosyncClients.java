@@ -127,7 +127,9 @@ public final class CorosyncClients {
                     "cfg", prefix + "cfg", (actor, channel) -> new CfgConnection(actor, channel, surroundings)));
             final Set<CpgConnection.ProcessInGroup> members = new HashSet<>();
             services.add(new Service(
-                    "cpg", prefix + "cpg", (actor, channel) -> new CpgConnection(actor, channel, node, members)));
+                    "cpg",
+                    prefix + "cpg",
+                    (actor, channel) -> new CpgConnection(actor, channel, node, configuration, members)));
             services.add(new Service(
                     "quorum", prefix + "quorum", (actor, channel) -> new QuorumConnection(actor, channel, node)));
             if (!configuration.cluster().quorum().provider().isEmpty()) {

@@ -85,6 +85,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
 
     private final TotemicNode node;
     private final Set<ProcessInGroup> members;
+    private final ServedConfiguration configuration;
     private final ZeroCopyBuffers buffers = new ZeroCopyBuffers(channel());
     private final CpgSends sends = new CpgSends(this, channel().budget());
     private final Iterators<Next> iterators = new Iterators<>(channel());
@@ -119,9 +120,11 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             final ActorContext<Command> context,
             final ClientChannel channel,
             final TotemicNode node,
+            final ServedConfiguration configuration,
             final Set<ProcessInGroup> members) {
         super(context, channel);
         this.node = node;
+        this.configuration = configuration;
         this.members = members;
     }
 
@@ -183,6 +186,11 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
     boolean isHoldingBack() {
         return lag.lag() != Lag.NONE
                 || (!sends.hasLongUnderWay() && channel().waitingBytes() >= ClientLag.groupBytes(room()));
+    }
+
+    @Override
+    public long patienceNs() {
+        return configuration.patienceNs();
     }
 
     /** Its senders are slowed down instead. */

@@ -37,7 +37,7 @@ final class CpgSends implements AutoCloseable {
     /** A client that waits for the answer to a part and reads nothing for this long is refused, so that it can read. */
     private static final long DEAF_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long a part waits for room, and room for the next part. */
+    /** How long a part waits for room. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
 
     /** The connection that sends. */
@@ -47,6 +47,9 @@ final class CpgSends implements AutoCloseable {
 
         /** For how long the client has read nothing while events wait for it. */
         long silentNs();
+
+        /** For how long the client may stand still, such as between two parts of a message. */
+        long patienceNs();
 
         /** Passes a part on; the result is given to {@link CpgSends#onPassedOn} with that number. */
         void passOn(Payload part, long number);
@@ -263,7 +266,7 @@ final class CpgSends implements AutoCloseable {
             return;
         }
         final long waitedNs = System.nanoTime() - lastPartNs;
-        if (!isPartAwaited && waitedNs >= PATIENCE_NS) {
+        if (!isPartAwaited && waitedNs >= sender.patienceNs()) {
             abandon(ClientError.TRY_AGAIN);
         } else if (isPartAwaited && !arriving.isComplete() && Math.min(waitedNs, sender.silentNs()) >= DEAF_NS) {
             // Never for the last part: the message may be delivered after all.

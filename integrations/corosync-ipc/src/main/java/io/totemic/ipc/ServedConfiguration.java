@@ -9,6 +9,7 @@ import io.totemic.cmap.core.CmapType;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.cmap.core.WritableKeys;
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.TotemConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.core.tool.ClusterLink;
 import io.totemic.ipc.core.tool.ClusterNames;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -41,6 +43,7 @@ public final class ServedConfiguration {
     private static final String STATUS = "config.reload_status";
     private static final String ERROR = "config.reload_error_message";
     private static final int OK = 1;
+    private static final long PATIENCE_MIN_MS = 10_000;
 
     private volatile ClusterConfig cluster;
     private SortedMap<String, WrittenKeys.Value> written;
@@ -78,6 +81,15 @@ public final class ServedConfiguration {
     /** The settings at the start or of the last reload. */
     synchronized ClusterConfig cluster() {
         return cluster;
+    }
+
+    /**
+     * For how long a client may stand still while others wait for it: as long as the cluster would wait for a whole
+     * host. Takes no lock, because a reload holds it while it resolves names.
+     */
+    long patienceNs() {
+        final TotemConfig totem = cluster.totem();
+        return TimeUnit.MILLISECONDS.toNanos(Math.max(PATIENCE_MIN_MS, (long) totem.tokenMs() + totem.consensusMs()));
     }
 
     ClusterAddresses addresses() {

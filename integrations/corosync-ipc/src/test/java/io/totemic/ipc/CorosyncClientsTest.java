@@ -36,10 +36,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -456,6 +458,49 @@ class CorosyncClientsTest {
             for (int i = 0; i < 20; i++) {
                 assertThat(patient.event().getInt(160)).isEqualTo(100_000);
             }
+        }
+    }
+
+    @Test
+    void shouldBearAStalledClientForAsLongAsAStalledHost() {
+        assertThat(patienceWith("")).hasSeconds(10);
+        assertThat(patienceWith("token: 30000")).hasSeconds(66);
+        assertThat(patienceWith("token: 30000\nconsensus: 40000")).hasSeconds(70);
+    }
+
+    private static Duration patienceWith(final String keys) {
+        final String next = textWith(keys);
+        return Duration.ofNanos(
+                new ServedConfiguration(ClusterConfig.fromText(next), WrittenKeys.of(next)).patienceNs());
+    }
+
+    private static String textWith(final String keys) {
+        return text.replace("version: 2", "version: 2\n" + keys);
+    }
+
+    /** The token is raised while the client is connected, as by a reload. */
+    @Test
+    @Tag("slow")
+    void shouldDeliverEverythingToAClientThatStallsForLessThanALongToken() throws Exception {
+        final String next = textWith("token: 30000");
+        try (LocalClient stalled = connect("cpg")) {
+            configuration.change(ClusterConfig.fromText(next), WrittenKeys.of(next));
+            final FutureTask<Void> sending = new FutureTask<>(() -> {
+                flood(stalled, "stalled", 100);
+                return null;
+            });
+            new Thread(sending).start();
+
+            TimeUnit.SECONDS.sleep(25);
+
+            assertThat(sending).as("the group is paused").isNotDone();
+            assertThat(stalled.directory()).exists();
+            for (int i = 0; i < 100; i++) {
+                assertThat(stalled.event().getInt(160)).isEqualTo(100_000);
+            }
+            sending.get(30, TimeUnit.SECONDS);
+        } finally {
+            configuration.change(ClusterConfig.fromText(text), WrittenKeys.of(text));
         }
     }
 
