@@ -486,7 +486,7 @@ class CorosyncClientsTest {
         try (LocalClient stalled = connect("cpg")) {
             configuration.change(ClusterConfig.fromText(next), WrittenKeys.of(next));
             final FutureTask<Void> sending = new FutureTask<>(() -> {
-                flood(stalled, "stalled", 100);
+                flood(stalled, "stalled", 350);
                 return null;
             });
             new Thread(sending).start();
@@ -495,7 +495,7 @@ class CorosyncClientsTest {
 
             assertThat(sending).as("the group is paused").isNotDone();
             assertThat(stalled.directory()).exists();
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < 350; i++) {
                 assertThat(stalled.event().getInt(160)).isEqualTo(100_000);
             }
             sending.get(30, TimeUnit.SECONDS);

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 
 /**
- * A watchdog device of Linux, which resets the host unless it is fed in time. Opening the device arms it. Not thread-safe.
- * Source: the kernel's watchdog API.
+ * A watchdog device of Linux, which resets the host unless it is fed in time. Opening the device arms it.
+ * Not thread-safe. Source: the kernel's watchdog API.
  */
 public final class WatchdogDevice {
     private static final long GET_SUPPORT = 0x80285700L;
