@@ -37,5 +37,7 @@ public enum FaultKind {
     /** The others are told that the process of a node has ended, truthfully or not. */
     WILL,
     /** An error is thrown in the middle of a step of a node. The node ends because of it, and starts again. */
-    ERROR
+    ERROR,
+    /** A node stands still while it sends old frames again, and then finds the token and the end of a member at once. */
+    OVERTAKEN_RECOVERY
 }

@@ -230,6 +230,7 @@ public record FaultProfile(
                     .with(FaultKind.WILL, 2)
                     .with(FaultKind.DATA_DEAF, 1)
                     .with(FaultKind.BROKEN_RECOVERY, 1)
+                    .with(FaultKind.OVERTAKEN_RECOVERY, 2)
                     .map,
             true);
 

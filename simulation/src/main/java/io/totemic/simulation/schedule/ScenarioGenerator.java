@@ -324,6 +324,7 @@ final class ScenarioGenerator {
                 add(later(at, 5 * SECOND), new Action.SlowDisk(node, 0));
             }
             case BROKEN_RECOVERY -> breakRecovery(at, node);
+            case OVERTAKEN_RECOVERY -> overtakeRecovery(at, node);
             case WILL -> sendLastWill(at, node);
             case ERROR -> throwSomething(at, node);
         }
@@ -369,6 +370,32 @@ final class ScenarioGenerator {
             add(recoveryAt, new Action.Crash(other));
             startAgain(later(recoveryAt, 4 * SECOND), other);
         }
+    }
+
+    /**
+     * One member misses a flood of the sender, and another ends, so that the sender has many frames to recover. The
+     * sender pauses in that recovery, and the first member ends meanwhile. The sender then numbers frames for the
+     * attempt in the same turn in which it gives the attempt up.
+     */
+    private void overtakeRecovery(final long at, final NodeId sender) {
+        final NodeId deaf = NodeId.of(1 + sender.value() % nodes);
+        final NodeId leaver = NodeId.of(1 + deaf.value() % nodes);
+        add(at, new Action.Degrade(all(), NodeSet.of(deaf), List.of(FrameStream.DATA), network.losing(1000)));
+        add(at, new Action.Send(sender, 400, LARGE_BYTES));
+        final long leavesAt = Math.min(durationNs, at + RECOVERY_NS);
+        add(leavesAt, new Action.Crash(leaver));
+        add(later(leavesAt + 1, MS), new Action.TellWill(leaver, Action.Life.LAST));
+        final long pausesAt = later(leavesAt + 10 * MS, RECOVERY_NS / 2);
+        add(pausesAt, new Action.Pause(sender, RECOVERY_NS));
+        final long endsAt = Math.min(durationNs, pausesAt + RECOVERY_NS / 2);
+        // The sender would handle the report of the end before the token, so it must learn of the end by a JOIN.
+        add(endsAt, new Action.Cut(NodeSet.of(deaf), NodeSet.of(sender)));
+        add(Math.min(durationNs, endsAt + RECOVERY_NS), new Action.Mend(NodeSet.of(deaf), NodeSet.of(sender)));
+        add(endsAt, new Action.Crash(deaf));
+        add(later(endsAt + 1, MS), new Action.TellWill(deaf, Action.Life.LAST));
+        add(endsAt, new Action.Restore(all(), NodeSet.of(deaf)));
+        startAgain(later(endsAt + RECOVERY_NS, SECOND / 2), deaf);
+        startAgain(later(endsAt + RECOVERY_NS, SECOND / 2), leaver);
     }
 
     /**
