@@ -38,6 +38,6 @@ public enum FaultKind {
     WILL,
     /** An error is thrown in the middle of a step of a node. The node ends because of it, and starts again. */
     ERROR,
-    /** A node stands still while it sends old frames again, and then finds the token and the end of a member at once. */
+    /** A node pauses while it sends old frames again, and then finds the token and the end of a member at once. */
     OVERTAKEN_RECOVERY
 }

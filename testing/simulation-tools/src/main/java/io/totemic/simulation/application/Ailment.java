@@ -46,6 +46,7 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
         // A write that hangs does so even after the repair, so it takes no longer than it must.
         final Duration hang = stage.limits().namingOfDisks();
         final Sickness.Course course = sickness.inflict(stage.cluster(), node, hang);
+        stage.hosts().awaitWritesAfterNextRepair(course.write());
         stage.findings().tell(course.description());
         stage.findings().count("faults: " + sickness);
         final boolean isTolerated = course.delay().compareTo(stage.limits().longestRoundTrip()) <= 0;

@@ -36,6 +36,7 @@ final class Hosts {
     private NodeSet nodes = NodeSet.EMPTY;
     private Duration consensusExtension = Duration.ZERO;
     private Duration disksHangUntil = Duration.ZERO;
+    private Duration slowestWrite = Duration.ZERO;
     private long repairs;
 
     Hosts(final SimulatedCluster cluster, final BiFunction<NodeSet, Duration, ClusterConfig> fileOf) {
@@ -113,6 +114,11 @@ final class Hosts {
         disksHangUntil = Collections.max(List.of(disksHangUntil, cluster.now().plus(hang)));
     }
 
+    /** A disk is slow until the next repair, and the write that begins just before it still takes this long. */
+    void awaitWritesAfterNextRepair(final Duration write) {
+        slowestWrite = Collections.max(List.of(slowestWrite, write));
+    }
+
     /** Waits for the end of all pauses and hung writes, and ends all other faults of the hosts and their network. */
     void heal() {
         repairs++;
@@ -121,5 +127,9 @@ final class Hosts {
                 .filter(end -> end.compareTo(cluster.now()) > 0)
                 .ifPresent(end -> cluster.runFor(end.minus(cluster.now())));
         cluster.heal().degrade(cluster.all(), cluster.all(), NETWORK);
+        if (!slowestWrite.isZero()) {
+            cluster.runFor(slowestWrite);
+            slowestWrite = Duration.ZERO;
+        }
     }
 }

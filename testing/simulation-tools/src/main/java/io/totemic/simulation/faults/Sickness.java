@@ -30,8 +30,17 @@ public enum Sickness {
     FULL_DISK,
     BLOCKED_REPLICAS;
 
-    /** What the seed has drawn, and the round trip to the node if its link is affected. */
-    public record Course(String description, Duration delay) {}
+    /**
+     * What the seed has drawn.
+     *
+     * @param delay the round trip to the node if its link is affected
+     * @param write how long a write takes if its disk is slow
+     */
+    public record Course(String description, Duration delay, Duration write) {
+        Course(final String description, final Duration delay) {
+            this(description, delay, Duration.ZERO);
+        }
+    }
 
     /** The delays of a late link, in each direction that is affected. */
     private static final int DELAY_MIN_MS = 20;
@@ -87,7 +96,7 @@ public enum Sickness {
                         yield new Course("all writes fail", Duration.ZERO);
                     }
                 };
-        return new Course("node " + node + " has " + this + " (" + how.description + ")", how.delay);
+        return new Course("node " + node + " has " + this + " (" + how.description + ")", how.delay, how.write);
     }
 
     /** Whether one stream carries nothing, whatever the seed has drawn, while the others work. */
@@ -125,7 +134,7 @@ public enum Sickness {
 
     private static Course slowDisk(final SimulatedCluster cluster, final NodeId node, final Duration write) {
         cluster.act(new Action.SlowDisk(node, write.toNanos()));
-        return new Course("a write takes " + write.toMillis() + " ms", Duration.ZERO);
+        return new Course("a write takes " + write.toMillis() + " ms", Duration.ZERO, write);
     }
 
     /** Each order of magnitude is equally likely. */
