@@ -159,3 +159,18 @@ tests:
             exp_annotations: {summary: "s3 does not answer"}
           - exp_labels: {severity: warning, job: pods, instance: t0, app_kubernetes_io_name: totemic}
             exp_annotations: {summary: "t0 does not answer"}
+
+  - name: a reload follows the new file at once on one node, and is refused on another
+    interval: 1m
+    input_series:
+      - {series: 'totemic_next_start_problem{instance="a", outcome="cut-off"}', values: "0 1 0x8"}
+      - {series: 'totemic_next_start_problem{instance="b", outcome="cut-off"}', values: "0 1x9"}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: TotemicRestartUnsafe}
+      - eval_time: 7m
+        alertname: TotemicRestartUnsafe
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b, outcome: cut-off}
+            exp_annotations:
+              summary: "b would not come back from a restart as it runs now: cut-off"
+              description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."

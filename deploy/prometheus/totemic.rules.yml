@@ -148,6 +148,14 @@ groups:
           summary: "A crash of {{ $labels.instance }} would be noticed only by timeouts"
           description: "The log of the node gives the reason. The last will needs bash."
 
+      - alert: TotemicRestartUnsafe
+        expr: totemic_next_start_problem == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} would not come back from a restart as it runs now: {{ $labels.outcome }}"
+          description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."
+
       - alert: TotemicSlowMembers
         expr: totemic_slow_members_backlog_bytes > 4194304
         for: 1m

@@ -30,6 +30,7 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
 
     private static final String LOGGING = "logging";
     private static final String PORT = "totem.interface.mcastport";
+    private static final String GROUP = "totem.interface.mcastaddr";
     private static final String SECRET = "totem.key";
 
     /** Whether programs may connect, which is not part of {@link ClusterConfig}, and its default. */
@@ -114,6 +115,24 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
             changes.add(new ConfigChange.Logging(later.config.logging()));
         }
         return changes;
+    }
+
+    /**
+     * The keys of {@code later} with which a node would not hear the nodes that run with this edition. The cluster key
+     * is not compared.
+     */
+    public List<String> keysThatSeparate(final ConfigEdition later) {
+        final boolean isMulticast = config.transport().dataDestination() == DataDestination.MULTICAST;
+        final List<String> keys = new ArrayList<>();
+        for (final ConfigChange change : changesTo(later)) {
+            if (change instanceof ConfigChange.NeedsRestart refused) {
+                final String key = refused.setting().key();
+                if (RestartSetting.isOfAllNodes(key) && (isMulticast || !key.equals(GROUP)) && !keys.contains(key)) {
+                    keys.add(key);
+                }
+            }
+        }
+        return keys;
     }
 
     /** Links can be added and removed as long as one remains. Each keeps its port. */

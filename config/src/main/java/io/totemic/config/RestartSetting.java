@@ -62,9 +62,14 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
         return effective.apply(config).toString();
     }
 
+    /** Whether nodes that differ in this key do not hear each other. */
+    static boolean isOfAllNodes(final String key) {
+        return OF_ALL_NODES.contains(key);
+    }
+
     /** The end of a sentence that says how this key can be changed. */
     static String remedyFor(final String key) {
-        return OF_ALL_NODES.contains(key)
+        return isOfAllNodes(key)
                 ? ", which needs a restart of all nodes: stop them together, as a rolling restart loses quorum"
                 : ", which needs a restart of the node";
     }

@@ -49,7 +49,8 @@ final class NodeStatus {
                                 snapshot.sickNodes(node.replicas()),
                                 node.replicas().budget(),
                                 node.replicas().resources().budget().states(),
-                                node.journal().host().clients().usage()),
+                                node.journal().host().clients().usage(),
+                                node.journal().host().nextStart()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));
     }

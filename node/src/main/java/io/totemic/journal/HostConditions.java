@@ -4,16 +4,19 @@
  */
 package io.totemic.journal;
 
+import io.totemic.config.NextStart;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkState;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
     private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of());
     private volatile ClientBudget clients = new ClientBudget(0);
+    private volatile Optional<NextStart> nextStart = Optional.empty();
     private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
@@ -43,6 +46,16 @@ public final class HostConditions {
     /** Whether the other nodes will be told when this process ends. */
     public boolean isWillKept() {
         return isWillKept;
+    }
+
+    /** The files of the node were looked at. */
+    public void onNextStart(final Optional<NextStart> found) {
+        nextStart = found;
+    }
+
+    /** What is wrong with the files for the next start; empty if nothing is, or if the node has no files. */
+    public Optional<NextStart> nextStart() {
+        return nextStart;
     }
 
     /** Sets the limit of {@link #clients()}; called before any client is served. */

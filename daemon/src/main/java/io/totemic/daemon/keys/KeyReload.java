@@ -11,6 +11,7 @@ import io.totemic.daemon.process.StartFailure;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.message.KeyState;
 import io.totemic.totem.keys.core.KeyChange;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -60,6 +61,15 @@ public final class KeyReload {
             wanted = key.keyId();
         }
         return ClusterKey.idText(key.keyId());
+    }
+
+    /**
+     * The key state of this node.
+     *
+     * @throws StartFailure if the node does not answer
+     */
+    public KeyState state() throws StartFailure {
+        return answer(keys.status()).own();
     }
 
     /** A node accepts two keys at most. The other one is left from a change that was not completed. */

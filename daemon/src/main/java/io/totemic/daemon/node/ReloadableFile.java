@@ -11,11 +11,14 @@ import io.totemic.config.ConfigChange;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
 import io.totemic.config.LoggingConfig;
+import io.totemic.config.NextStart;
 import io.totemic.config.WrittenKeys;
 import io.totemic.daemon.keys.KeyReload;
 import io.totemic.daemon.logging.NodeLogging;
+import io.totemic.daemon.node.core.StartOutlook;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.ipc.ServedConfiguration;
+import io.totemic.journal.HostConditions;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.reload.ConfigurationFile;
@@ -31,8 +34,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -47,6 +51,10 @@ final class ReloadableFile implements ConfigurationFile {
     private static final Logger CFG = NodeLoggers.get("totemic.CFG");
 
     private static final long ANSWER_WITHIN_S = 5;
+    private static final long LOOK_EVERY_MS = 2_000;
+
+    /** A file that is fine here, and still not applied after this time, was refused because of another node. */
+    private static final long APPLIED_WITHIN_MS = 1_000;
 
     /** What was read, and is to be applied. */
     private record Next(
@@ -58,7 +66,13 @@ final class ReloadableFile implements ConfigurationFile {
     private final Path file;
 
     /** One thread, so that a file is compared with the configuration that the reload before it has left. */
-    private final ExecutorService blocking;
+    private final ScheduledExecutorService blocking;
+
+    private final StartFiles startFiles;
+    private Optional<NextStart> logged = Optional.empty();
+
+    /** What the last reload has read, until it is applied. */
+    private ConfigEdition unapplied;
 
     private ConfigEdition running;
     private final CompletableFuture<String> outdated = new CompletableFuture<>();
@@ -74,7 +88,8 @@ final class ReloadableFile implements ConfigurationFile {
         this.file = file;
         this.running = running;
         version = running.config().totem().configVersion();
-        blocking = Executors.newSingleThreadExecutor(new DaemonThreads("totemic-reload"));
+        startFiles = new StartFiles(file, running);
+        blocking = Executors.newSingleThreadScheduledExecutor(new DaemonThreads("totemic-reload"));
     }
 
     Path path() {
@@ -85,6 +100,31 @@ final class ReloadableFile implements ConfigurationFile {
     void change(final TotemicNode changed) {
         keys = new KeyReload(changed.keys());
         node = changed;
+        final Future<?> looks =
+                blocking.scheduleWithFixedDelay(this::look, LOOK_EVERY_MS, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
+        changed.whenTerminated().whenComplete((done, failure) -> looks.cancel(false));
+    }
+
+    /** Finds out what the next start would do, for status and metrics. */
+    private void look() {
+        try {
+            publish(startFiles.look(new StartOutlook(node.self(), running, keys.state())));
+        } catch (final StartFailure | RuntimeException failure) {
+            // An exception would end the looks for good.
+            CFG.debug("The files for the next start were not checked: {}", failure.toString());
+        }
+    }
+
+    private void publish(final Optional<NextStart> found) {
+        final HostConditions host = node.services().journal().host();
+        // Logged at the second look: a file may be half written, or a reload may be about to apply it.
+        if (found.equals(host.nextStart()) && !found.equals(logged)) {
+            logged = found;
+            found.ifPresentOrElse(
+                    start -> CFG.warn("Next start: {}", start.sentence()),
+                    () -> CFG.info("Next start: the files are in order again"));
+        }
+        host.onNextStart(found);
     }
 
     /** Reloads change what these clients see, from now on. */
@@ -129,15 +169,39 @@ final class ReloadableFile implements ConfigurationFile {
 
     @Override
     public CompletionStage<Reading> read() {
-        return CompletableFuture.supplyAsync(this::reading, blocking);
+        return CompletableFuture.supplyAsync(this::readingForReload, blocking);
     }
 
-    private Reading reading() {
+    @SuppressWarnings("FutureReturnValueIgnored") // look() handles its failures
+    private Reading readingForReload() {
         if (node == null) {
             return new Reading.Refused("the node is still being started");
         }
+        unapplied = null;
+        final Reading reading = reading();
+        final ConfigEdition read = unapplied;
+        if (reading instanceof Reading.Refused refused) {
+            if (read != null) {
+                startFiles.onRefused(read, refused.reason().replace("\n", "; "));
+            }
+            blocking.execute(this::look);
+        } else {
+            blocking.schedule(() -> noteIfUnapplied(read), APPLIED_WITHIN_MS, TimeUnit.MILLISECONDS);
+        }
+        return reading;
+    }
+
+    private void noteIfUnapplied(final ConfigEdition read) {
+        if (read.equals(unapplied)) {
+            startFiles.onRefused(read, "the members have not agreed on it, and the log says why");
+            look();
+        }
+    }
+
+    private Reading reading() {
         try {
             final ConfigEdition next = ConfigEdition.read(file);
+            unapplied = next;
             final List<String> refusals = new ArrayList<>();
             boolean isClusterChanged = false;
             LoggingConfig logging = null;
@@ -208,6 +272,8 @@ final class ReloadableFile implements ConfigurationFile {
                         .noneMatch(known -> known.key().equals(notice.key())))
                 .forEach(notice -> CFG.warn("{}", notice));
         running = next.edition();
+        unapplied = null;
+        startFiles.onApplied();
         if (next.logging() != null) {
             try {
                 NodeLogging.change(next.logging());
@@ -221,5 +287,6 @@ final class ReloadableFile implements ConfigurationFile {
         }
         keys.activate();
         afterReload.accept(running);
+        look();
     }
 }

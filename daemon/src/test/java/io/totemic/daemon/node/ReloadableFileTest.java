@@ -9,12 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Instrumentation;
 import io.totemic.config.ConfigEdition;
+import io.totemic.config.NextStart;
 import io.totemic.daemon.LoneNode;
 import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.reload.core.ReloadResult;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,6 +130,59 @@ class ReloadableFileTest {
         awaitUntil(() -> get(node.totemic().keys().status()).live().equals(List.of(next)));
         final KeyStatus status = get(node.totemic().keys().status());
         assertThat(status.own().active()).isEqualTo(next);
+    }
+
+    private static String nextStart() {
+        return node.totemic()
+                .services()
+                .journal()
+                .host()
+                .nextStart()
+                .map(NextStart::sentence)
+                .orElse("");
+    }
+
+    private static void mend() throws Exception {
+        assertThat(reload("", "")).isInstanceOf(ReloadResult.Made.class);
+        awaitUntil(() -> nextStart().isEmpty());
+    }
+
+    @Test
+    void shouldNoticeWithoutAReloadThatOthersCanReadTheKey() throws Exception {
+        mend();
+        final Path key = directory.resolve("authkey");
+        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--r--r--"));
+        try {
+            awaitUntil(() -> nextStart().contains("whose mode is r--r--r--"));
+
+            assertThat(nextStart()).startsWith("this node would not start again");
+            assertThat(page("/cluster/status")).contains("\"warning\"", "this node would not start again");
+            assertThat(page("/metrics")).contains("totemic_next_start_problem{outcome=\"fails\"} 1");
+        } finally {
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
+        }
+        awaitUntil(() -> nextStart().isEmpty());
+    }
+
+    private static String page(final String path) throws Exception {
+        try (InputStream body = URI.create(node.httpUrl() + path).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    void shouldSayWhatARestartWouldDoWithARefusedFile() throws Exception {
+        refusals("token: 1000", "netmtu: 1400");
+        awaitUntil(() -> nextStart().contains("totem.netmtu is 1400, which needs a restart of the node"));
+
+        refusals("token: 1000", "key secret");
+        awaitUntil(() -> nextStart().contains("has a mistake in line 4"));
+        assertThat(nextStart()).doesNotContain("secret");
+
+        Files.delete(file);
+        get(node.totemic().services().reload());
+        awaitUntil(() -> nextStart().contains("does not exist"));
+        mend();
     }
 
     @Test

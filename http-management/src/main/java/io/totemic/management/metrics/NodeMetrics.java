@@ -8,6 +8,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
+import io.totemic.config.NextStart;
 import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.ClientBudget;
@@ -21,6 +22,7 @@ import io.totemic.totem.link.LinkStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
@@ -51,6 +53,7 @@ public final class NodeMetrics {
         StateMetrics.addTo(metrics.families, sources.budget(), sources.states());
         StateMetrics.addCountsTo(metrics.families, sources.counts());
         metrics.clients();
+        metrics.nextStart();
         return metrics.families.all();
     }
 
@@ -253,6 +256,19 @@ public final class NodeMetrics {
                 "client_budget_refusals",
                 "Requests refused or delayed, and clients disconnected, because the budget was full.",
                 usage.refusals());
+    }
+
+    private void nextStart() {
+        final Optional<NextStart.Outcome> found = sources.host().nextStart().map(NextStart::outcome);
+        final TreeMap<String, Integer> outcomes = new TreeMap<>();
+        for (final NextStart.Outcome outcome : NextStart.Outcome.values()) {
+            outcomes.put(outcome.label(), isOne(found.equals(Optional.of(outcome))));
+        }
+        families.gauge(
+                "next_start_problem",
+                "1 if a restart with the files on disk would have this outcome, otherwise 0.",
+                "outcome",
+                outcomes);
     }
 
     private static int isOne(final boolean condition) {

@@ -65,6 +65,7 @@ public final class StatusPicture {
                 verdict.level(isImpaired
                         || !sources.failedLinks().isEmpty()
                         || !sources.sickNodes().isEmpty()
+                        || sources.nextStart().isPresent()
                         || sources.budget().isNearlyFull()
                         || sources.clients().isNearlyFull()
                         || sources.states().stream().anyMatch(StateUse::isNearlyFull)),

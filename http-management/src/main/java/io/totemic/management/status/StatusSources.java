@@ -8,6 +8,7 @@ import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.budget.BudgetUse;
 import io.totemic.budget.StateUse;
+import io.totemic.config.NextStart;
 import io.totemic.journal.ClientBudget;
 import io.totemic.journal.JournalPage;
 import io.totemic.protocol.SickNode;
@@ -15,6 +16,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.totem.link.LinkStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 
@@ -26,6 +28,7 @@ import java.util.SortedMap;
  * @param mayFail how many members may fail at once without a loss of quorum; empty if that is not known
  * @param mayFailWithDevice the same if the quorum device votes for the others; empty unless it votes now
  * @param failedLinks links that are down while another one reaches their peer
+ * @param nextStart what is wrong with the files for the next start
  */
 public record StatusSources(
         String cluster,
@@ -40,4 +43,5 @@ public record StatusSources(
         List<SickNode> sickNodes,
         BudgetUse budget,
         List<StateUse> states,
-        ClientBudget.Usage clients) {}
+        ClientBudget.Usage clients,
+        Optional<NextStart> nextStart) {}

@@ -12,6 +12,7 @@ import io.totemic.budget.BudgetUse;
 import io.totemic.budget.Footprint;
 import io.totemic.budget.StateUse;
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.NextStart;
 import io.totemic.journal.ClientBudget;
 import io.totemic.journal.Disturbances;
 import io.totemic.journal.JournalPage;
@@ -97,6 +98,20 @@ final class StatusPageTest {
 
     private BudgetUse budget = new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0);
     private List<StateUse> states = List.of();
+    private Optional<NextStart> nextStart = Optional.empty();
+
+    @Test
+    void shouldWarnOfWhatTheNextStartWouldDo() {
+        assertThat(view(ALL, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY)
+                        .level())
+                .isEqualTo(StatusView.OK);
+        nextStart = Optional.of(new NextStart(NextStart.Outcome.FAILS, "this node would not start again"));
+
+        final StatusView view = view(ALL, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
+
+        assertThat(view.level()).isEqualTo(StatusView.WARNING);
+        assertThat(view.warnings()).containsExactly("this node would not start again");
+    }
 
     @Test
     void shouldShowStateFirstByTheNamesOfItsUsersAndWarnOfGreedyClients() {
@@ -306,7 +321,8 @@ final class StatusPageTest {
                         sick,
                         budget,
                         states,
-                        clients),
+                        clients,
+                        nextStart),
                 NOW_MS,
                 ZONE);
     }

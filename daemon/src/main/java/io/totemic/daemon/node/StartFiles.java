@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.node;
+
+import io.totemic.config.ConfigEdition;
+import io.totemic.config.ConfigException;
+import io.totemic.config.NextStart;
+import io.totemic.config.ProtectionConfig;
+import io.totemic.daemon.logging.NodeLogging;
+import io.totemic.daemon.node.core.StartOutlook;
+import io.totemic.daemon.process.StartFailure;
+import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.totem.keys.FileKeyStore;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the files of a running node as its next start would. Blocks. Not thread-safe. */
+final class StartFiles {
+
+    /** A file that a reload has read and not applied. */
+    private record Refusal(String text, String reason) {}
+
+    private final Path file;
+
+    /** Kept, so that an idle node parses nothing. */
+    private ConfigEdition parsed;
+
+    private Optional<Refusal> refusal = Optional.empty();
+
+    StartFiles(final Path file, final ConfigEdition running) {
+        this.file = file;
+        parsed = running;
+    }
+
+    /** A reload has not applied this edition. */
+    void onRefused(final ConfigEdition edition, final String reason) {
+        refusal = Optional.of(new Refusal(edition.text(), reason));
+    }
+
+    /** A reload has applied the file. */
+    void onApplied() {
+        refusal = Optional.empty();
+    }
+
+    /** What is wrong with the files now; empty if nothing is. */
+    Optional<NextStart> look(final StartOutlook outlook) {
+        try {
+            final String text = ConfigEdition.textOf(file);
+            if (!text.equals(parsed.text())) {
+                parsed = ConfigEdition.of(file.toString(), text);
+            }
+        } catch (final ConfigException refused) {
+            return Optional.of(StartOutlook.mistake(refused.problems().get(0)));
+        } catch (final NoSuchFileException absent) {
+            return Optional.of(StartOutlook.failure(file + " does not exist; copy it from another node"));
+        } catch (final IOException unreadable) {
+            return Optional.of(StartOutlook.failure(file + " cannot be read (" + unreadable.getMessage()
+                    + "); make it a file that this node can read"));
+        }
+        try {
+            final Optional<String> reason =
+                    refusal.filter(known -> known.text().equals(parsed.text())).map(Refusal::reason);
+            // This creates the log files, so it waits until a reload has tried the same.
+            if (reason.isPresent()
+                    && !parsed.config()
+                            .logging()
+                            .equals(outlook.running().config().logging())) {
+                NodeLogging.checkFiles(parsed.config().logging());
+            }
+            return outlook.with(parsed, keyIdsOf(parsed.config().protection()), reason);
+        } catch (final ConfigException | StartFailure refused) {
+            return Optional.of(StartOutlook.failure(refused.getMessage()));
+        }
+    }
+
+    private static List<Integer> keyIdsOf(final ProtectionConfig protection) {
+        return protection.isOn()
+                ? FileKeyStore.keys(protection.key()).stream()
+                        .map(ClusterKey::keyId)
+                        .toList()
+                : List.of();
+    }
+}
