@@ -171,6 +171,9 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         final AtomicReference<RunningNode> running = new AtomicReference<>();
         StateDump.watch(running::get);
         final ShutdownSignal signal = ShutdownSignal.watch(() -> shutDown(watchdog, running, trace, recorder));
+        if (service != null) {
+            ShutdownSignal.endLikeCorosync(MAIN::warn);
+        }
         final ReloadableFile file = new ReloadableFile(configFile, edition);
         file.afterReload(next -> watchdog.configure(ResourcesConfig.of(next.text())));
         final CompletableFuture<String> unserved = new CompletableFuture<>();

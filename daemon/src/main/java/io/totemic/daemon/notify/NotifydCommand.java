@@ -40,7 +40,8 @@ public final class NotifydCommand implements Callable<Integer> {
     private static final int DAEMON = 3;
     private static final int NOTICE = 5;
     private static final String NO_SNMP =
-            "SNMP traps are not supported: run a program such as snmptrap with --exec, see docs/operate/monitoring.md";
+            "SNMP traps are not supported: run a program such as snmptrap with --exec, see"
+                    + " /usr/share/doc/totemic/operate/monitoring.md";
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec specification;
@@ -171,6 +172,7 @@ public final class NotifydCommand implements Callable<Integer> {
             }
             return 0;
         });
+        ShutdownSignal.endLikeCorosync(this::log);
         final Reporter reporter = new Reporter(EventFeed.names(status, isNumeric));
         if (status.at("/quorum/state").asText().equals("quorate")) {
             tell(reporter.onQuorate(

@@ -4,9 +4,13 @@
  */
 package io.totemic.daemon.process;
 
+import io.totemic.ipc.linux.QuitSignal;
+import io.totemic.ipc.linux.ThisProcess;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
@@ -35,6 +39,26 @@ public final class ShutdownSignal {
                 "totemic-signal");
         Runtime.getRuntime().addShutdownHook(hook);
         return signal;
+    }
+
+    /**
+     * Makes SIGINT and SIGQUIT end the process like SIGTERM, as they end Corosync's daemons. The JVM by itself goes on
+     * after SIGQUIT, and ignores SIGINT if a shell has started it in the background.
+     *
+     * @param warnings is told if that is not possible
+     */
+    public static void endLikeCorosync(final Consumer<String> warnings) {
+        // The shutdown hooks must not run on the thread that hands out the signals.
+        final Runnable end = () -> new Thread(() -> System.exit(ExitStatus.OK), "totemic-shutdown").start();
+        try {
+            if (!HangupSignal.watch("INT", end)) {
+                ThisProcess.heedInterrupts();
+                HangupSignal.watch("INT", end);
+            }
+            QuitSignal.watch(end);
+        } catch (final IOException | LinkageError unavailable) {
+            warnings.accept("SIGQUIT does not end this process, so use SIGTERM: " + unavailable.getMessage());
+        }
     }
 
     /**

@@ -33,6 +33,8 @@ final class LibC {
     static final int MSG_NOSIGNAL = 0x4000;
     static final int PR_SET_CHILD_SUBREAPER = 36;
     static final int WNOHANG = 1;
+    static final int SIGINT = 2;
+    static final long SIG_DFL = 0;
     static final int MCL_CURRENT_AND_FUTURE = 3;
     static final int MCL_ONFAULT = 4;
 
@@ -97,6 +99,8 @@ final class LibC {
     static native String strerror(int errno);
 
     static native int prctl(int option, long second, long third, long fourth, long fifth);
+
+    static native long signal(int number, long handler);
 
     static native int waitpid(int process, long status, int options);
 

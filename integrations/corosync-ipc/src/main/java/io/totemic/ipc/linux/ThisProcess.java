@@ -16,13 +16,19 @@ public final class ThisProcess {
     private ThisProcess() {}
 
     /**
-     * Changes the name by which {@code killall}, {@code pidof} and {@code ps} know this process.
+     * Changes the name by which {@code killall}, {@code pgrep} and {@code ps} know this process. {@code pidof} looks at
+     * the command line instead, which the launcher sets.
      *
      * @param name at most 15 characters
      * @throws IOException if the system refuses it
      */
     public static void rename(final String name) throws IOException {
         Files.writeString(NAME, name);
+    }
+
+    /** Ends the ignoring of SIGINT that this process has inherited. Until then the JVM installs no handler for it. */
+    public static void heedInterrupts() {
+        LibC.signal(LibC.SIGINT, LibC.SIG_DFL);
     }
 
     /**
