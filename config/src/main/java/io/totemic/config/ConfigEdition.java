@@ -117,6 +117,22 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
         return changes;
     }
 
+    /** This edition with other settings for encryption, so that a comparison does not stumble over them. */
+    public ConfigEdition with(final ProtectionConfig protection) {
+        return new ConfigEdition(
+                file,
+                text,
+                new ClusterConfig(
+                        config.totem(),
+                        config.nodeList(),
+                        config.quorum(),
+                        config.logging(),
+                        config.system(),
+                        protection,
+                        config.transport(),
+                        config.notices()));
+    }
+
     /**
      * The keys of {@code later} with which a node would not hear the nodes that run with this edition. The cluster key
      * is not compared.

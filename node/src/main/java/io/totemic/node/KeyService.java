@@ -8,6 +8,7 @@ import io.totemic.membership.core.MembershipSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.crypto.KeyRing;
+import io.totemic.protocol.message.KeyState;
 import io.totemic.protocol.message.Nonce;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.BarrierCommand;
@@ -18,13 +19,15 @@ import io.totemic.totem.keys.RekeyingActor;
 import io.totemic.totem.link.EpochKeeper;
 import io.totemic.totem.link.FramePublisher;
 import io.totemic.totem.link.core.EpochGate;
+import io.totemic.totem.reload.ConfigurationFile;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * The part of a node that exists only if frames are encrypted: the protocol actor that changes keys, and the epoch
- * keeper, which reports to it what peers say of their keys. Created by the guardian, on the ring loop.
+ * The part of a node that exists only if frames are encrypted, or may be later: the protocol actor that changes keys,
+ * and the epoch keeper, which reports to it what peers say of their keys. Created by the guardian, on the ring loop.
  */
 final class KeyService {
 
@@ -45,7 +48,7 @@ final class KeyService {
                 self,
                 membership.configured(),
                 ring,
-                settings.protection().orElseThrow().stored(),
+                settings.protection().map(NodeSettings.Protection::stored).orElse(KeyState.NONE),
                 publisher,
                 runtime.keys()));
         gate = new EpochGate(
@@ -56,6 +59,15 @@ final class KeyService {
                 runtime.time(),
                 () -> new Nonce(runtime.nonces().getAsLong(), runtime.nonces().getAsLong()),
                 (peer, state) -> actor.tell(new Rekeying.PeerReported(peer, state)));
+    }
+
+    /** The keys of a node; empty if it can never encrypt. */
+    static Optional<KeyRing> ringOf(final NodeSettings settings, final ConfigurationFile file) {
+        return settings.keyRing()
+                .or(() -> file.mayTurnEncryptionOn()
+                        ? Optional.of(
+                                KeyRing.unencrypted(settings.self().nodeId().value(), settings.longestFrameBytes()))
+                        : Optional.empty());
     }
 
     /** The configuration was reloaded. */

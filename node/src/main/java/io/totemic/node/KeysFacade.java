@@ -5,9 +5,12 @@
 package io.totemic.node;
 
 import io.totemic.Keys;
+import io.totemic.config.ProtectionConfig;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.spi.Encryption;
 import io.totemic.totem.keys.Rekeying;
+import io.totemic.totem.keys.core.EncryptionAgreement;
 import io.totemic.totem.keys.core.KeyChange;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,9 +19,9 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Sends requests to the protocol actor that changes keys. */
-final class KeysFacade implements Keys {
+final class KeysFacade implements Keys, Encryption {
 
-    private static final KeyChange CLEAR = new KeyChange.Refused("frames are not encrypted (totem.secauth: off)");
+    private static final KeyChange CLEAR = new KeyChange.Refused(EncryptionAgreement.NOT_ENCRYPTED);
 
     private final NodeRequests requests;
 
@@ -45,6 +48,17 @@ final class KeysFacade implements Keys {
     @Override
     public CompletionStage<KeyChange> retire(final int keyId) {
         return ask(replyTo -> new Rekeying.Retire(keyId, replyTo), CLEAR);
+    }
+
+    @Override
+    public CompletionStage<KeyChange> offer(
+            final ClusterKey key, final ProtectionConfig protection, final boolean isWanted) {
+        return ask(replyTo -> new Rekeying.Offer(key, protection, isWanted, replyTo), CLEAR);
+    }
+
+    @Override
+    public CompletionStage<KeyChange> withdraw() {
+        return ask(Rekeying.Withdraw::new, CLEAR);
     }
 
     private <T> CompletionStage<T> ask(final Function<ActorRef<T>, Rekeying.Command> question, final T withoutKeys) {

@@ -144,7 +144,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
      * @param replicaLimit see {@link io.totemic.spi.NodeServices#replicaDeadline()}; called by any thread
      * @param ended see {@link TotemicNode#hasEnded(NodeId)}
      * @param lease see {@link Quorum#lease()}
-     * @param keys empty if frames are not encrypted
+     * @param keys empty if frames are not encrypted, and no reload can change that
      * @param reloads makes all members reload their configuration files
      */
     public record ProtocolActors(
@@ -234,7 +234,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         this.timers = timers;
         this.terminated = terminated;
         final NodeId self = settings.self().nodeId();
-        final Optional<KeyRing> keyRing = settings.keyRing();
+        final Optional<KeyRing> keyRing = KeyService.ringOf(settings, runtime.file());
         final Framing envelopes =
                 runtime.transport().framing(settings.clusterId(), settings.longestFrameBytes(), keyRing);
         final long epoch = runtime.transport().will().epoch();

@@ -16,6 +16,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
+import io.totemic.spi.Encryption;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.Reloading;
@@ -73,6 +74,11 @@ final class ServicesFacade implements NodeServices {
     @Override
     public NodeResources resources() {
         return resources;
+    }
+
+    @Override
+    public Encryption encryption() {
+        return new KeysFacade(requests);
     }
 
     @Override

@@ -62,6 +62,9 @@ public interface NodeServices {
     /** What has happened on this node recently. */
     NodeJournal journal();
 
+    /** Turns encryption on while the node runs. */
+    Encryption encryption();
+
     /** The settings with which this node now runs. */
     CompletionStage<NodeSettings> settings();
 

@@ -190,6 +190,16 @@ public final class DrivenRun {
         nodes.encrypt();
     }
 
+    /** Lets a reload turn encryption on. Call it before the first start. */
+    public void allowEncryption() {
+        nodes.allowEncryption();
+    }
+
+    /** Makes the file of a node ask for encryption. A running node notices that after this time. */
+    public void writeEncryption(final NodeId node, final long noticedAfterNs) {
+        nodes.writeEncryption(node, noticedAfterNs);
+    }
+
     /** Gives a node that is down the key files of another one. */
     public void copyKeys(final NodeId from, final NodeId to) {
         nodes.copyKeys(from, to);

@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.config.ClusterConfig;
+import io.totemic.config.ProtectionConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -14,8 +16,11 @@ import io.totemic.simulation.schedule.Action;
 import io.totemic.totem.keys.KeyStore;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.KeyChange;
+import io.totemic.totem.reload.ConfigurationFile;
+import io.totemic.totem.reload.core.Reading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -30,6 +35,10 @@ final class SimulatedKeys {
     private final List<ClusterKey> files = new ArrayList<>(List.of(ALL.get(0)));
     private KeyState state = KeyState.NONE;
     private KeyCounts counts = KeyCounts.NONE;
+    private boolean mayTurnEncryptionOn;
+
+    /** The settings of a file that an operator has changed to ask for encryption; null until then. */
+    private ProtectionConfig turnedOn;
 
     SimulatedKeys(final NodeId node, final SimulatedNetwork network) {
         this.node = node;
@@ -39,6 +48,59 @@ final class SimulatedKeys {
     /** The keys that an incarnation finds if it starts now. */
     NodeSettings.Protection protection() {
         return new NodeSettings.Protection(files, state, CipherSuite.AES_256_GCM, CryptoModel.JDK);
+    }
+
+    /** A reload can turn encryption on, from the next start on. */
+    void allowEncryption() {
+        mayTurnEncryptionOn = true;
+    }
+
+    /** An operator makes the file ask for encryption. */
+    void writeEncryption() {
+        turnedOn = ClusterConfig.fromText(
+                        "totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nring0_addr: 10.0.0.1\n}\n}\n")
+                .protection();
+    }
+
+    /** Whether an operator has made the file ask for encryption. */
+    boolean isEncryptionWritten() {
+        return turnedOn != null;
+    }
+
+    /** The node looks at its file, as the daemon does regularly, or applies it. */
+    void offer(final SimulatedNode incarnation, final boolean isWanted) {
+        if (turnedOn != null) {
+            tell(incarnation, replyTo -> new Rekeying.Offer(files.get(0), turnedOn, isWanted, replyTo));
+        }
+    }
+
+    /** The configuration file, with what it says of encryption. */
+    ConfigurationFile added(final ConfigurationFile file, final SimulatedNode incarnation) {
+        return !mayTurnEncryptionOn
+                ? file
+                : new ConfigurationFile() {
+                    @Override
+                    public boolean mayTurnEncryptionOn() {
+                        return true;
+                    }
+
+                    @Override
+                    public CompletionStage<Reading> read() {
+                        return file.read()
+                                .thenApply(reading -> turnedOn != null && reading instanceof Reading.Ready ready
+                                        ? withKey(ready, incarnation)
+                                        : reading);
+                    }
+                };
+    }
+
+    private Reading withKey(final Reading.Ready ready, final SimulatedNode incarnation) {
+        offer(incarnation, false);
+        final Runnable apply = () -> {
+            ready.apply().run();
+            offer(incarnation, true);
+        };
+        return new Reading.Ready(apply, ready.shared() + "\n" + files.get(0), ready.isSharedChanged(), true);
     }
 
     /** Id of the key that the node seals with. */

@@ -128,7 +128,7 @@ final class SimulatedNode {
                 stored.rosters(),
                 stored.promises(),
                 keys.store(this),
-                file.apply(this),
+                keys.added(file.apply(this), this),
                 bound -> scheduling.random().nextLong(bound),
                 () -> scheduling.random().nextLong(),
                 newDuty -> duty = newDuty,

@@ -188,6 +188,18 @@ final class SimulatedNodes {
         places.values().forEach(place -> place.settings = place.settings.with(place.keys.protection()));
     }
 
+    /** A reload can turn encryption on, from the next start of each node on. */
+    void allowEncryption() {
+        places.values().forEach(place -> place.keys.allowEncryption());
+    }
+
+    /** The file of this node asks for encryption from now on. A running node notices that after this time. */
+    void writeEncryption(final NodeId node, final long noticedAfterNs) {
+        final Place place = place(node);
+        place.keys.writeEncryption();
+        scheduling.schedule(noticedAfterNs, () -> place.keys.offer(place.running, false));
+    }
+
     /** Gives a node that is down the key files of another one. */
     void copyKeys(final NodeId from, final NodeId to) {
         place(to).keys.copy(place(from).keys);
@@ -350,7 +362,9 @@ final class SimulatedNodes {
                 ? ChangedSettings.with(place.settings, place.file.quorum())
                 : place.settings.changedTo(place.host.config());
         final NodeSettings settings = ChangedSettings.with(read, place.capabilities);
-        return settings.protection().isPresent() ? settings.with(place.keys.protection()) : settings;
+        return settings.protection().isPresent() || place.keys.isEncryptionWritten()
+                ? settings.with(place.keys.protection())
+                : settings;
     }
 
     private void died(final Place place, final SimulatedNode node) {

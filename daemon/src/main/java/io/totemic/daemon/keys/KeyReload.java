@@ -113,7 +113,7 @@ public final class KeyReload {
         }
     }
 
-    private static <T> T answer(final CompletionStage<T> asked) throws StartFailure {
+    static <T> T answer(final CompletionStage<T> asked) throws StartFailure {
         try {
             return asked.toCompletableFuture()
                     .orTimeout(ANSWER_LIMIT_S, TimeUnit.SECONDS)

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -38,7 +39,7 @@ public final class RekeyRequestWatcher implements AutoCloseable {
 
     private final RekeyFiles files;
     private final Keys keys;
-    private final KeySource source;
+    private final Supplier<KeySource> source;
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("rekey-desk"));
 
@@ -47,7 +48,7 @@ public final class RekeyRequestWatcher implements AutoCloseable {
 
     /** Starts watching at once. */
     @SuppressWarnings("FutureReturnValueIgnored") // runs until close()
-    public RekeyRequestWatcher(final RekeyFiles files, final Keys keys, final KeySource source) {
+    public RekeyRequestWatcher(final RekeyFiles files, final Keys keys, final Supplier<KeySource> source) {
         this.files = files;
         this.keys = keys;
         this.source = source;
@@ -75,7 +76,7 @@ public final class RekeyRequestWatcher implements AutoCloseable {
      * it could not hear them again. So it accepts the key that is in the key file now.
      */
     private void loadKeyIfSeparated() {
-        final Optional<Map<String, Object>> file = source.path().flatMap(RekeyRequestWatcher::attributesOf);
+        final Optional<Map<String, Object>> file = source.get().path().flatMap(RekeyRequestWatcher::attributesOf);
         if (file.isEmpty() || file.equals(knownFile)) {
             // Asking for the status would wake three threads of an idle node.
             return;
@@ -86,9 +87,11 @@ public final class RekeyRequestWatcher implements AutoCloseable {
                 .join();
         final boolean isSeparated =
                 status.nodes().stream().anyMatch(node -> node.keys().isEmpty());
-        if (status.isEncrypted() && status.live().size() == 1) {
+        if (!status.isEncrypted()) {
+            knownFile = file;
+        } else if (status.live().size() == 1) {
             try {
-                final ClusterKey key = source.load();
+                final ClusterKey key = source.get().load();
                 if (status.live().contains(key.keyId())) {
                     knownFile = file;
                 } else if (isSeparated) {
@@ -125,7 +128,8 @@ public final class RekeyRequestWatcher implements AutoCloseable {
         return switch (word) {
             case "status" -> keys.status().thenApply(status -> "made " + text(status));
             case "load" ->
-                source.next()
+                source.get()
+                        .next()
                         .map(next -> keys.load(next.load()))
                         .orElseGet(() -> refused("the key is in the configuration, must be in a file (totem.keyfile)"
                                 + " to be changed"))

@@ -10,9 +10,12 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigChange;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
+import io.totemic.config.KeySource;
 import io.totemic.config.LoggingConfig;
 import io.totemic.config.NextStart;
+import io.totemic.config.ProtectionConfig;
 import io.totemic.config.WrittenKeys;
+import io.totemic.daemon.keys.EncryptionReload;
 import io.totemic.daemon.keys.KeyReload;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.core.StartOutlook;
@@ -21,6 +24,7 @@ import io.totemic.ipc.ServedConfiguration;
 import io.totemic.journal.HostConditions;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.KeyState;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
 import java.io.IOException;
@@ -61,6 +65,7 @@ final class ReloadableFile implements ConfigurationFile {
             ConfigEdition edition,
             SortedMap<String, WrittenKeys.Value> written,
             boolean isClusterChanged,
+            boolean turnsEncryptionOn,
             LoggingConfig logging) {}
 
     private final Path file;
@@ -80,6 +85,7 @@ final class ReloadableFile implements ConfigurationFile {
     private volatile SortedMap<NodeId, Long> versions = new TreeMap<>();
     private volatile TotemicNode node;
     private volatile KeyReload keys;
+    private volatile EncryptionReload encryption;
     private volatile ServedConfiguration clients;
     private volatile Consumer<ConfigEdition> afterReload = edition -> {};
 
@@ -99,6 +105,7 @@ final class ReloadableFile implements ConfigurationFile {
     /** Reloads change this node, from now on. */
     void change(final TotemicNode changed) {
         keys = new KeyReload(changed.keys());
+        encryption = new EncryptionReload(changed.keys(), changed.services().encryption());
         node = changed;
         final Future<?> looks =
                 blocking.scheduleWithFixedDelay(this::look, LOOK_EVERY_MS, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
@@ -108,7 +115,14 @@ final class ReloadableFile implements ConfigurationFile {
     /** Finds out what the next start would do, for status and metrics. */
     private void look() {
         try {
-            publish(startFiles.look(new StartOutlook(node.self(), running, keys.state())));
+            final KeyState state = keys.state();
+            final boolean isEncrypted = state.active() != 0;
+            publish(startFiles.look(
+                    new StartOutlook(node.self(), isEncrypted ? encryption.whileEncrypting(running) : running, state)));
+            if (!isEncrypted) {
+                encryption.follow(
+                        startFiles.protection(), running.config().protection().isOn());
+            }
         } catch (final StartFailure | RuntimeException failure) {
             // An exception would end the looks for good.
             CFG.debug("The files for the next start were not checked: {}", failure.toString());
@@ -141,6 +155,18 @@ final class ReloadableFile implements ConfigurationFile {
     /** Completes with the reason if the node must end, because the others have a later file. */
     CompletionStage<String> whenOutdated() {
         return outdated;
+    }
+
+    /** Where the key is, if a reload has named it; otherwise it is where it was at the start. */
+    Optional<KeySource> laterKeySource() {
+        return Optional.ofNullable(encryption)
+                .flatMap(EncryptionReload::offered)
+                .map(ProtectionConfig::key);
+    }
+
+    @Override
+    public boolean mayTurnEncryptionOn() {
+        return true;
     }
 
     @Override
@@ -205,7 +231,11 @@ final class ReloadableFile implements ConfigurationFile {
             final List<String> refusals = new ArrayList<>();
             boolean isClusterChanged = false;
             LoggingConfig logging = null;
-            for (final ConfigChange change : running.changesTo(next)) {
+            final ProtectionConfig protection = next.config().protection();
+            final boolean isEncrypted = keys.state().active() != 0;
+            // A node that does not encrypt can take on any settings for encryption.
+            final ConfigEdition before = isEncrypted ? encryption.whileEncrypting(running) : running.with(protection);
+            for (final ConfigChange change : before.changesTo(next)) {
                 if (change instanceof ConfigChange.Logging changed) {
                     logging = changed.logging();
                     NodeLogging.checkFiles(logging);
@@ -227,9 +257,12 @@ final class ReloadableFile implements ConfigurationFile {
             if (!refusals.isEmpty()) {
                 return new Reading.Refused(String.join("\n", refusals));
             }
-            final Next read = new Next(next, WrittenKeys.read(file), isClusterChanged, logging);
-            final String keyName = keys.load(next.config().protection());
-            return new Reading.Ready(() -> apply(read), next.sharedText(keyName), isClusterChanged);
+            final Optional<String> firstKey =
+                    protection.isOn() && !isEncrypted ? encryption.offer(protection, false) : Optional.empty();
+            final Next read = new Next(next, WrittenKeys.read(file), isClusterChanged, firstKey.isPresent(), logging);
+            final String keyName = firstKey.isPresent() ? firstKey.get() : keys.load(protection);
+            return new Reading.Ready(
+                    () -> apply(read), next.sharedText(keyName), isClusterChanged, firstKey.isPresent());
         } catch (final ConfigException refused) {
             return new Reading.Refused(refused.getMessage());
         } catch (final StartFailure notPossible) {
@@ -266,6 +299,14 @@ final class ReloadableFile implements ConfigurationFile {
         blocking.execute(() -> applyRest(next));
     }
 
+    private void turnEncryptionOn() {
+        try {
+            encryption.turnOn();
+        } catch (final StartFailure silent) {
+            CFG.warn("Encryption is not on yet, and the node tries again: {}", silent.getMessage());
+        }
+    }
+
     private void applyRest(final Next next) {
         next.edition().config().notices().stream()
                 .filter(notice -> running.config().notices().stream()
@@ -285,7 +326,11 @@ final class ReloadableFile implements ConfigurationFile {
         if (clients != null) {
             clients.change(running.config(), next.written());
         }
-        keys.activate();
+        if (next.turnsEncryptionOn()) {
+            turnEncryptionOn();
+        } else {
+            keys.activate();
+        }
         afterReload.accept(running);
         look();
     }

@@ -12,6 +12,7 @@ import io.totemic.TotemicSettings;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
+import io.totemic.config.KeySource;
 import io.totemic.daemon.keys.RekeyFiles;
 import io.totemic.daemon.keys.RekeyRequestWatcher;
 import io.totemic.daemon.process.ExitStatus;
@@ -136,7 +137,7 @@ public final class RunningNode {
             final RekeyRequestWatcher desk = new RekeyRequestWatcher(
                     new RekeyFiles(StateDirectory.of(config, self)),
                     totemic.keys(),
-                    config.protection().key());
+                    () -> keySourceOf(config, instrumentation));
             CoordinatedShutdown.get(system).addTask(CoordinatedShutdown.PhaseServiceUnbind(), "totemic-rekey", () -> {
                 desk.close();
                 return CompletableFuture.completedFuture(Done.getInstance());
@@ -149,6 +150,13 @@ public final class RunningNode {
             stop(system);
             throw StartFailure.of(failure);
         }
+    }
+
+    private static KeySource keySourceOf(final ClusterConfig config, final Instrumentation instrumentation) {
+        final KeySource atStart = config.protection().key();
+        return instrumentation.file() instanceof ReloadableFile file
+                ? file.laterKeySource().orElse(atStart)
+                : atStart;
     }
 
     /** The extension, for joining groups. */

@@ -47,6 +47,11 @@ final class StartFiles {
         refusal = Optional.empty();
     }
 
+    /** The settings for encryption in the last valid file that {@link #look} has found. */
+    ProtectionConfig protection() {
+        return parsed.config().protection();
+    }
+
     /** What is wrong with the files now; empty if nothing is. */
     Optional<NextStart> look(final StartOutlook outlook) {
         try {

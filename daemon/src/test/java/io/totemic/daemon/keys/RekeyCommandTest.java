@@ -149,9 +149,7 @@ class RekeyCommandTest {
         keys.live = List.of(NEW);
 
         try (RekeyRequestWatcher watcher = new RekeyRequestWatcher(
-                new RekeyFiles(StateDirectory.of(config, NodeId.of(1))),
-                keys,
-                config.protection().key())) {
+                new RekeyFiles(StateDirectory.of(config, NodeId.of(1))), keys, config.protection()::key)) {
             assertThat(watcher).isNotNull();
             awaitUntil(() -> !keys.asked().isEmpty());
         }
@@ -168,9 +166,7 @@ class RekeyCommandTest {
         next[0] = 1;
 
         try (RekeyRequestWatcher watcher = new RekeyRequestWatcher(
-                new RekeyFiles(StateDirectory.of(config, NodeId.of(1))),
-                keys,
-                config.protection().key())) {
+                new RekeyFiles(StateDirectory.of(config, NodeId.of(1))), keys, config.protection()::key)) {
             assertThat(watcher).isNotNull();
             Waits.within(Duration.ofMinutes(1)).during(Duration.ofSeconds(2)).until(() -> keys.statusCalls.get() == 1);
             Files.write(file, next);
@@ -246,8 +242,7 @@ class RekeyCommandTest {
 
     private int withWatcher(final String step) {
         final RekeyFiles files = new RekeyFiles(StateDirectory.of(config, NodeId.of(1)));
-        final RekeyRequestWatcher desk =
-                new RekeyRequestWatcher(files, keys, config.protection().key());
+        final RekeyRequestWatcher desk = new RekeyRequestWatcher(files, keys, config.protection()::key);
         try {
             return run(step, "--wait", "30");
         } finally {

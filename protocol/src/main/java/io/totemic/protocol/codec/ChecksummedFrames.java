@@ -13,12 +13,13 @@ import org.agrona.MutableDirectBuffer;
  * Suite 0: unencrypted frames. The tag is a CRC-32C of all preceding bytes, followed by 12 zero bytes. It detects
  * damaged frames but does not protect against an attacker.
  */
-final class ChecksummedFrames implements FrameProtection {
+public final class ChecksummedFrames implements FrameProtection {
 
     private final CRC32C checksum = new CRC32C();
     private final byte[] scratch;
 
-    ChecksummedFrames(final int maxLength) {
+    /** For envelopes of at most this many bytes. */
+    public ChecksummedFrames(final int maxLength) {
         scratch = new byte[maxLength];
     }
 

@@ -106,7 +106,7 @@ public final class EnvelopeCodec implements Framing {
             final int target,
             final int keyId) {
         buffer.putByte(offset + VERSION_OFFSET, (byte) ENVELOPE_VERSION);
-        buffer.putByte(offset + SUITE_OFFSET, (byte) protection.suite());
+        buffer.putByte(offset + SUITE_OFFSET, (byte) protection.suiteOf(keyId));
         buffer.putShort(offset + KEY_ID_OFFSET, (short) keyId, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(offset + CLUSTER_ID_OFFSET, clusterId, ByteOrder.LITTLE_ENDIAN);
         buffer.putInt(offset + TRANSMITTER_OFFSET, transmitter, ByteOrder.LITTLE_ENDIAN);

@@ -13,6 +13,11 @@ public interface FrameProtection {
     /** Suite number, which is part of every envelope. */
     int suite();
 
+    /** Suite number of the frames that are sealed with this key. */
+    default int suiteOf(final int keyId) {
+        return suite();
+    }
+
     /** Id of the key that frames are sealed with by default; 0 without a key. */
     int keyId();
 

@@ -6,6 +6,7 @@ package io.totemic.protocol.crypto;
 
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.codec.ChecksummedFrames;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameProtection;
 import java.util.ArrayList;
@@ -16,7 +17,10 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The keys of one node: one or two. Frames are sealed with the active key or with the key specified in the envelope,
  * and opened with either. Frame keys are derived from each cluster key separately. Counters therefore continue across a
- * key change, and no pair of key and nonce occurs twice. Not thread-safe.
+ * key change, and no pair of key and nonce occurs twice.
+ *
+ * <p>The ring of a node that starts without encryption has no active key until encryption is turned on. Key id 0 stands
+ * for its unencrypted frames. Not thread-safe.
  */
 public final class KeyRing implements FrameProtection {
 
@@ -26,11 +30,16 @@ public final class KeyRing implements FrameProtection {
     private record LiveKey(int keyId, ClusterKey secret, EncryptedFrames frames) {}
 
     private final int self;
-    private final CipherSuite suite;
-    private final CryptoModel model;
+    private CipherSuite suite;
+    private CryptoModel model;
     private final int maxLength;
     private final List<LiveKey> live = new ArrayList<>();
+
+    /** Null while frames are sent unencrypted. */
     private LiveKey active;
+
+    /** Null unless unencrypted frames are accepted. */
+    private ChecksummedFrames unencrypted;
 
     /**
      * Creates the key ring of one node. The first key is active.
@@ -54,6 +63,45 @@ public final class KeyRing implements FrameProtection {
         active = live.get(0);
     }
 
+    private KeyRing(final int self, final int maxLength) {
+        this.self = self;
+        this.maxLength = maxLength;
+        unencrypted = new ChecksummedFrames(maxLength);
+    }
+
+    /** A ring without keys, which sends and accepts unencrypted frames. */
+    public static KeyRing unencrypted(final int self, final int maxLength) {
+        return new KeyRing(self, maxLength);
+    }
+
+    /** Makes this the only key of a ring that has no active one. Frames are still sent unencrypted. */
+    public void offer(final ClusterKey key, final CipherSuite newSuite, final CryptoModel newModel) {
+        withdraw();
+        suite = newSuite;
+        model = newModel;
+        load(key);
+    }
+
+    /** Removes the key of a ring that has no active one. */
+    public void withdraw() {
+        Invariants.check(active == null, "a key that seals frames cannot be withdrawn");
+        live.clear();
+    }
+
+    /** Opens no unencrypted frame from here on. */
+    public void refuseUnencrypted() {
+        Invariants.check(active != null, "a node that sends unencrypted frames cannot refuse them");
+        unencrypted = null;
+    }
+
+    boolean acceptsUnencrypted() {
+        return unencrypted != null;
+    }
+
+    boolean has(final int keyId) {
+        return find(keyId) != null;
+    }
+
     /** Adds a key, with which frames can be opened from here on. */
     public void load(final ClusterKey key) {
         Invariants.check(
@@ -71,7 +119,7 @@ public final class KeyRing implements FrameProtection {
 
     /** Removes a key other than the active one. Its frames can no longer be opened. */
     public void retire(final int keyId) {
-        Invariants.check(keyId != active.keyId, "the active key %s cannot be dropped", ClusterKey.idText(keyId));
+        Invariants.check(keyId != keyId(), "the active key %s cannot be dropped", ClusterKey.idText(keyId));
         live.remove(loaded(keyId));
     }
 
@@ -87,27 +135,41 @@ public final class KeyRing implements FrameProtection {
 
     @Override
     public int suite() {
-        return suite.id();
+        return suiteOf(keyId());
+    }
+
+    @Override
+    public int suiteOf(final int keyId) {
+        return keyId == 0 ? EnvelopeCodec.SUITE_CLEAR : suite.id();
     }
 
     @Override
     public int keyId() {
-        return active.keyId;
+        return active == null ? 0 : active.keyId;
     }
 
     @Override
     public boolean opens(final int frameSuite, final int keyId) {
-        return frameSuite == suite.id() && find(keyId) != null;
+        return (keyId == 0 ? acceptsUnencrypted() : has(keyId)) && frameSuite == suiteOf(keyId);
     }
 
     @Override
     public void seal(final MutableDirectBuffer buffer, final int offset, final int frameLength, final int target) {
-        loaded(EnvelopeCodec.keyId(buffer, offset)).frames.seal(buffer, offset, frameLength, target);
+        final int keyId = EnvelopeCodec.keyId(buffer, offset);
+        if (keyId == 0 && active == null) {
+            unencrypted.seal(buffer, offset, frameLength, target);
+        } else {
+            loaded(keyId).frames.seal(buffer, offset, frameLength, target);
+        }
     }
 
     @Override
     public boolean open(final DirectBuffer buffer, final int offset, final int length, final DirectBuffer frame) {
-        final LiveKey key = find(EnvelopeCodec.keyId(buffer, offset));
+        final int keyId = EnvelopeCodec.keyId(buffer, offset);
+        if (keyId == 0) {
+            return acceptsUnencrypted() && unencrypted.open(buffer, offset, length, frame);
+        }
+        final LiveKey key = find(keyId);
         return key != null && key.frames.open(buffer, offset, length, frame);
     }
 

@@ -110,9 +110,9 @@ public final class PingProof {
             return Verdict.OTHER_NODE;
         }
         final int keyId = keyAt(answer, offset + KEY_OFFSET);
-        if (keys.isEmpty()) {
+        if (keyId == NO_KEY && keys.map(KeyRing::acceptsUnencrypted).orElse(true)) {
             final boolean isFresh = answer.getLong(offset + NONCE_OFFSET, ORDER) == nonce;
-            return keyId == NO_KEY && isFresh ? Verdict.PROVEN : Verdict.OTHER_KEY;
+            return isFresh ? Verdict.PROVEN : Verdict.OTHER_KEY;
         }
         if (!has(keyId)) {
             return Verdict.OTHER_KEY;
@@ -135,7 +135,7 @@ public final class PingProof {
     }
 
     private boolean has(final int keyId) {
-        return keys.isPresent() && keys.get().opens(keys.get().suite(), keyId);
+        return keys.isPresent() && keys.get().has(keyId);
     }
 
     private void deriveTag(final int keyId, final int asking, final int answering, final long nonce) {

@@ -79,6 +79,32 @@ class KeyRingTest {
     }
 
     @Test
+    void shouldGoFromUnencryptedFramesToSealedOnesInThreeSteps() {
+        final KeyRing changing = KeyRing.unencrypted(SELF, MAX_LENGTH);
+        final EnvelopeCodec codec = new EnvelopeCodec(CLUSTER, MAX_LENGTH, changing);
+        final byte[] plain = sealed(new EnvelopeCodec(CLUSTER, MAX_LENGTH), 0);
+        assertThat(faultAt(codec, frameOf(OLD))).isEqualTo(FrameFault.ENVELOPE_KEY);
+
+        changing.offer(OLD, CipherSuite.AES_256_GCM, CryptoModel.JDK);
+        assertThat(sealed(codec, 0)).isEqualTo(plain);
+        assertThat(faultAt(codec, frameOf(OLD))).isNull();
+
+        changing.activate(OLD.keyId());
+        assertThat(fault(sealed(codec, 1))).isNull();
+        assertThat(faultAt(codec, plain)).isNull();
+
+        changing.refuseUnencrypted();
+        assertThat(faultAt(codec, plain)).isEqualTo(FrameFault.ENVELOPE_KEY);
+        assertThat(faultAt(codec, frameOf(OLD))).isNull();
+    }
+
+    private static FrameFault faultAt(final EnvelopeCodec codec, final byte[] envelope) {
+        final UnsafeBuffer buffer = new UnsafeBuffer(envelope);
+        final FrameFault fault = codec.checkFixedPart(buffer, 0, envelope.length);
+        return fault == null ? codec.open(buffer, 0, envelope.length, new UnsafeBuffer(0, 0)) : fault;
+    }
+
+    @Test
     void shouldNotOpenWithAKeyThatIsNotLoadedYet() {
         assertThat(fault(frameOf(NEW))).isEqualTo(FrameFault.ENVELOPE_KEY);
         ring.load(NEW);

@@ -65,6 +65,25 @@ final class PingProofTest {
     }
 
     @Test
+    void shouldNeedNoKeyUntilUnencryptedFramesAreRefused() {
+        final ClusterKey key = new ClusterKey("1".repeat(128).getBytes(StandardCharsets.US_ASCII));
+        final KeyRing ring = KeyRing.unencrypted(1, 100);
+        final PingProof asking = new PingProof(NodeId.of(1), CLUSTER, Optional.of(ring));
+        ring.offer(key, CipherSuite.AES_256_GCM, CryptoModel.JDK);
+        for (final String keys : List.of("", "1")) {
+            final PingProof other = node(2, keys);
+            assertThat(asking.judge(answer(asking, other), 0, TWO, NONCE)).isEqualTo(PingProof.Verdict.PROVEN);
+            assertThat(other.judge(answer(other, asking), 0, NodeId.of(1), NONCE))
+                    .isEqualTo(PingProof.Verdict.PROVEN);
+        }
+
+        ring.activate(key.keyId());
+        ring.refuseUnencrypted();
+
+        assertThat(asking.judge(answer(asking, node(2, "")), 0, TWO, NONCE)).isEqualTo(PingProof.Verdict.OTHER_KEY);
+    }
+
+    @Test
     void shouldRefuseAnAnswerToAnotherPingOrToAnotherNode() {
         final PingProof asking = node(1, "1");
         final UnsafeBuffer recorded = answer(asking, node(2, "1"));

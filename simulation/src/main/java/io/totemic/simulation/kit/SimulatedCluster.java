@@ -187,6 +187,21 @@ public final class SimulatedCluster {
         return this;
     }
 
+    /** Lets a reload turn encryption on, as in the daemon. Call it before the first start. */
+    @InternalApi
+    public SimulatedCluster allowEncryption() {
+        run.allowEncryption();
+        return this;
+    }
+
+    /** Makes the files of these nodes ask for encryption. Like the daemon, a running node notices that within 2 s. */
+    @InternalApi
+    public SimulatedCluster writeEncryption(final NodeSet nodes) {
+        nodes.forEach(node ->
+                run.writeEncryption(node, random.nextLong(Duration.ofSeconds(2).toNanos())));
+        return this;
+    }
+
     /** Gives a node that is down the key files of another one. */
     @InternalApi
     public SimulatedCluster copyKeys(final int from, final int to) {

@@ -32,7 +32,7 @@ public final class FileKeyStore implements KeyStore {
     private static final int STATE_BYTES = 12;
 
     private final CheckedFile file;
-    private final KeySource source;
+    private volatile KeySource source;
     private final Executor blocking;
     private final RepeatedWrite writes;
 
@@ -93,6 +93,11 @@ public final class FileKeyStore implements KeyStore {
         if (keyId != 0 && source.path().isPresent()) {
             blocking.execute(() -> removeFile(keyId));
         }
+    }
+
+    @Override
+    public void use(final KeySource newSource) {
+        source = newSource;
     }
 
     private synchronized void removeFile(final int keyId) {

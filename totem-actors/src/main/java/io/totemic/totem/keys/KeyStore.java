@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.keys;
 
+import io.totemic.config.KeySource;
 import io.totemic.protocol.message.KeyState;
 
 /** What a node keeps of its keys when it ends: its key state, and the files with the keys. No method blocks. */
@@ -23,4 +24,7 @@ public interface KeyStore {
 
     /** A key is no longer used: if it is in the key file, the one next to it takes its place. May be called again. */
     void retired(int keyId);
+
+    /** Encryption may be turned on with the key from this source, which replaces the one of the start. */
+    default void use(final KeySource source) {}
 }

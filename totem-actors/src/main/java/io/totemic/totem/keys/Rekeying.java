@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.keys;
 
+import io.totemic.config.ProtectionConfig;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -37,6 +38,17 @@ public final class Rekeying {
 
     /** Make all members drop this key. */
     public record Retire(int keyId, ActorRef<KeyChange> replyTo) implements Command {}
+
+    /**
+     * The file of a node that does not encrypt asks for it with this key. Refused if the node encrypts by now.
+     *
+     * @param isWanted whether a reload has applied that file
+     */
+    public record Offer(ClusterKey key, ProtectionConfig protection, boolean isWanted, ActorRef<KeyChange> replyTo)
+            implements Command {}
+
+    /** The file no longer asks for encryption. Refused if the node encrypts by now. */
+    public record Withdraw(ActorRef<KeyChange> replyTo) implements Command {}
 
     /** The nodelist was reloaded. */
     public record NodesChanged(NodeSet configured) implements Command {}

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.keys;
 
+import io.totemic.config.ProtectionConfig;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
@@ -17,14 +18,17 @@ import io.totemic.totem.HolderCommand;
 import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
+import io.totemic.totem.keys.core.EncryptionAgreement;
 import io.totemic.totem.keys.core.KeyAgreement;
 import io.totemic.totem.keys.core.KeyChange;
+import io.totemic.totem.keys.core.KeyCore;
 import io.totemic.totem.keys.core.KeyEffect;
 import io.totemic.totem.link.EpochKeeper;
 import io.totemic.totem.link.FramePublisher;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -34,14 +38,14 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
 
 /**
- * Changes the keys of one node; accepts {@link Rekeying.Command} and {@link ServiceEvent}. Its core is
- * {@link KeyAgreement}.
+ * Changes the keys of one node; accepts {@link Rekeying.Command} and {@link ServiceEvent}. Its core is a {@link
+ * KeyCore}.
  */
 public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> implements KeyEffect.Handler {
 
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
-    private final KeyAgreement core;
+    private KeyCore core;
     private final KeyRing ring;
     private final FramePublisher publisher;
     private final KeyStore store;
@@ -58,7 +62,8 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
     /**
      * The behaviour of one node's key change, to be run on the ring loop of that node.
      *
-     * @param ring the keys that this node seals and opens with, created from {@link KeyAgreement#liveAtStart}
+     * @param ring the keys that this node seals and opens with, created from {@link KeyAgreement#liveAtStart};
+     *     without keys, the actor can turn encryption on
      * @param stored the key state that this node stored when it last ran
      */
     public static Behavior<ProtocolMessage> create(
@@ -83,6 +88,10 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
         this.ring = ring;
         this.publisher = publisher;
         this.store = store;
+        if (ring.liveIds().isEmpty()) {
+            core = new EncryptionAgreement(self, configured);
+            return;
+        }
         core = new KeyAgreement(self, configured, ring.liveIds(), stored);
         ring.activate(core.state().active());
         publisher.notifyKeys(core.state());
@@ -95,7 +104,7 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
         return newReceiveBuilder()
                 .onMessage(ServiceEvent.ConfigurationChanged.class, m -> {
                     if (m.configuration() instanceof RegularConfiguration regular) {
-                        core.onConfiguration(regular.ringId(), regular.members(), effects);
+                        core.onRing(regular, effects);
                     }
                     return applied();
                 })
@@ -108,7 +117,10 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
                     return this;
                 })
                 .onMessage(ServiceEvent.MessagesDelivered.class, m -> {
-                    m.messages().forEach(said -> core.onMessage(said.sender(), said.body(), effects));
+                    m.messages().forEach(said -> {
+                        core.onMessage(said.sender(), said.body(), effects);
+                        core = core.next();
+                    });
                     return applied();
                 })
                 .onMessage(ServiceEvent.CreditReturned.class, m -> this)
@@ -119,6 +131,8 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
                     return this;
                 })
                 .onMessage(Rekeying.Load.class, this::onLoad)
+                .onMessage(Rekeying.Offer.class, this::onOffer)
+                .onMessage(Rekeying.Withdraw.class, this::onWithdraw)
                 .onMessage(Rekeying.Activate.class, m -> {
                     core.onActivateWanted(m.keyId(), ticket(m.replyTo()), effects);
                     return applied();
@@ -148,6 +162,7 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
     }
 
     private Behavior<ProtocolMessage> applied() {
+        core = core.next();
         effects.drainTo(effect -> effect.applyTo(this));
         return this;
     }
@@ -162,6 +177,34 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
                         refusal.isEmpty()
                                 ? new KeyChange.Made(core.state(), NodeSet.EMPTY)
                                 : new KeyChange.Refused(refusal.get()));
+        return applied();
+    }
+
+    private Behavior<ProtocolMessage> onOffer(final Rekeying.Offer offer) {
+        final ProtectionConfig protection = offer.protection();
+        return whileUnencrypted(offer.replyTo(), agreement -> {
+            if (agreement.onOffer(offer.key().keyId(), protection.suite().id(), offer.isWanted(), effects)) {
+                ring.offer(offer.key(), protection.suite(), protection.model());
+            }
+            store.use(protection.key());
+        });
+    }
+
+    private Behavior<ProtocolMessage> onWithdraw(final Rekeying.Withdraw withdraw) {
+        return whileUnencrypted(withdraw.replyTo(), agreement -> {
+            agreement.onWithdraw(effects);
+            ring.withdraw();
+        });
+    }
+
+    private Behavior<ProtocolMessage> whileUnencrypted(
+            final ActorRef<KeyChange> replyTo, final Consumer<EncryptionAgreement> change) {
+        if (core instanceof EncryptionAgreement agreement) {
+            change.accept(agreement);
+            replyTo.tell(new KeyChange.Made(core.state(), NodeSet.EMPTY));
+        } else {
+            replyTo.tell(new KeyChange.Refused("frames are encrypted already"));
+        }
         return applied();
     }
 
@@ -202,6 +245,21 @@ public final class RekeyingActor extends AbstractBehavior<ProtocolMessage> imple
     @Override
     public void close(final KeyEffect.Close effect) {
         epochs.close(effect.peers());
+    }
+
+    @Override
+    public void mix(final KeyEffect.Mix effect) {
+        epochs.mixWith(effect.peers());
+    }
+
+    @Override
+    public void invite(final KeyEffect.Invite effect) {
+        epochs.invite(effect.peers(), effect.keyId());
+    }
+
+    @Override
+    public void refuseUnencrypted(final KeyEffect.RefuseUnencrypted effect) {
+        ring.refuseUnencrypted();
     }
 
     @Override

@@ -66,6 +66,15 @@ public interface EpochKeeper {
     void close(NodeSet peers);
 
     /**
+     * While encryption is being turned on: these peers are heard whether or not they encrypt. Any other peer is heard
+     * only if it does as this node does, because it might not hear this node.
+     */
+    default void mixWith(final NodeSet peers) {}
+
+    /** Makes these peers prove that they are running and have this key, before they seal with it. */
+    default void invite(final NodeSet peers, final int keyId) {}
+
+    /**
      * The keeper for encrypted frames.
      *
      * @param nonces must be unpredictable
@@ -91,6 +100,7 @@ public interface EpochKeeper {
         private final Supplier<Nonce> nonces;
         private final BiConsumer<NodeId, KeyState> onKeys;
         private final Effects<GateEffect> effects = new Effects<>();
+        private NodeSet mixed = NodeSet.EMPTY;
 
         private Gated(
                 final EpochGate gate,
@@ -112,7 +122,10 @@ public interface EpochKeeper {
 
         @Override
         public FrameFault onFrame(final NodeId transmitter, final long epoch, final long counter, final int keyId) {
-            final boolean isOtherKey = keyId != publisher.keyId();
+            if (keyId == 0) {
+                return publisher.keyId() == 0 || mixed.contains(transmitter) ? null : FrameFault.ENVELOPE_KEY;
+            }
+            final boolean isOtherKey = isOtherKey(transmitter, keyId);
             final FrameFault fault = gate.onFrame(
                     transmitter,
                     epoch,
@@ -133,6 +146,10 @@ public interface EpochKeeper {
                 final long counter,
                 final int keyId,
                 final DirectBuffer frame) {
+            if (keyId == 0) {
+                // Anybody can forge an unencrypted answer.
+                return FrameFault.HANDSHAKE;
+            }
             final FrameFault damage = HandshakeCodec.check(frame, 0, frame.capacity());
             if (damage != null) {
                 return damage;
@@ -153,7 +170,7 @@ public interface EpochKeeper {
                             transmitter,
                             epoch,
                             counter,
-                            keyId != publisher.keyId(),
+                            isOtherKey(transmitter, keyId),
                             (Handshake.Answer) handshake,
                             time.nowNs());
             apply();
@@ -166,6 +183,21 @@ public interface EpochKeeper {
         @Override
         public void close(final NodeSet peers) {
             gate.close(peers);
+        }
+
+        @Override
+        public void mixWith(final NodeSet peers) {
+            mixed = peers;
+        }
+
+        @Override
+        public void invite(final NodeSet peers, final int keyId) {
+            peers.forEach(peer -> gate.invite(peer, keyId, time.nowNs(), nonces.get(), effects));
+            apply();
+        }
+
+        private boolean isOtherKey(final NodeId transmitter, final int keyId) {
+            return publisher.keyId() == 0 ? !mixed.contains(transmitter) : keyId != publisher.keyId();
         }
 
         @Override

@@ -32,6 +32,11 @@ public interface ConfigurationFile {
                 new Reading.Refused("this node was started from a configuration file: reload the files instead"));
     }
 
+    /** Whether a reload of this file can turn encryption on, for which the node must be prepared from its start. */
+    default boolean mayTurnEncryptionOn() {
+        return false;
+    }
+
     /** The {@code config_version} that is in force; 0 for none. Called on the ring loop. */
     default long version() {
         return 0;

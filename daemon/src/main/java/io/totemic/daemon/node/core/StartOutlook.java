@@ -7,6 +7,7 @@ package io.totemic.daemon.node.core;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigProblem;
 import io.totemic.config.NextStart;
+import io.totemic.config.ProtectionConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
@@ -47,19 +48,31 @@ public record StartOutlook(NodeId self, ConfigEdition running, KeyState keys) {
                     + "; put it back, or stop this node if it is to be removed"));
         }
         final boolean isKeyOther = keys.active() != 0 && !keyIds.isEmpty() && !keyIds.contains(keys.active());
+        final ProtectionConfig protection = next.config().protection();
+        // A node that does not encrypt can take on any settings for encryption.
+        final ConfigEdition before = keys.active() == 0 ? running.with(protection) : running;
+        final boolean isTurnedOn = keys.active() == 0 && protection.isOn();
         if (running.config().nodeList().nodes().size() > 1) {
-            final List<String> separating = running.keysThatSeparate(next);
+            final List<String> separating = before.keysThatSeparate(next);
             if (!separating.isEmpty()) {
                 return cutOff(next.file() + " has changed in " + String.join(" and ", separating)
                         + "; undo that, or stop all nodes before you start any");
             }
+            if (isTurnedOn) {
+                return Optional.of(new NextStart(
+                        NextStart.Outcome.CUT_OFF,
+                        "a restart would cut this node off from nodes that cannot encrypt: " + next.file()
+                                + " turns encryption on, but frames are not encrypted yet; give all hosts that file"
+                                + " and the same key, and " + RELOAD));
+            }
             if (isKeyOther) {
-                return cutOff(next.config().protection().key() + " has key " + ClusterKey.idText(keyIds.get(0))
+                return cutOff(protection.key() + " has key " + ClusterKey.idText(keyIds.get(0))
                         + ", but key " + ClusterKey.idText(keys.active())
                         + " is in use; put that key back, or give all hosts the new one and " + RELOAD);
             }
         }
-        return refusal.filter(why -> isKeyOther || !running.changesTo(next).isEmpty())
+        return refusal.filter(why ->
+                        isKeyOther || isTurnedOn || !before.changesTo(next).isEmpty())
                 .map(why -> new NextStart(
                         NextStart.Outcome.DIFFERS,
                         "a restart would apply " + next.file() + " on this node alone, which the last reload has not"

@@ -41,11 +41,12 @@ final class StartOutlookTest {
     private static final List<Integer> IN_USE = List.of(0xaa);
 
     private String running = TEXT;
+    private KeyState keys = new KeyState(0, 0xaa, 0);
     private Optional<String> refusal = Optional.empty();
 
     private Optional<NextStart> after(final String from, final String to, final List<Integer> keyIds) {
         assertThat(running).contains(from);
-        return new StartOutlook(NodeId.of(1), ConfigEdition.of("c.conf", running), new KeyState(0, 0xaa, 0))
+        return new StartOutlook(NodeId.of(1), ConfigEdition.of("c.conf", running), keys)
                 .with(ConfigEdition.of("c.conf", running.replace(from, to)), keyIds, refusal);
     }
 
@@ -91,6 +92,18 @@ final class StartOutlookTest {
     void shouldSayThatANodeOutsideTheNodelistWouldNotStart() {
         assertThat(after("nodeid: 1", "nodeid: 3", IN_USE).map(NextStart::outcome))
                 .contains(NextStart.Outcome.FAILS);
+    }
+
+    @Test
+    void shouldAskForAReloadWhileEncryptionIsNotOnYet() {
+        running = TEXT.replace("token: 3000", "secauth: off");
+        keys = KeyState.NONE;
+
+        assertThat(after("secauth: off", "keyfile: /etc/key", IN_USE)
+                        .orElseThrow()
+                        .sentence())
+                .contains("cut this node off", "turns encryption on", "run corosync-cfgtool -R");
+        assertThat(after("", "", List.of())).isEmpty();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.KeyStatus.MemberKeys;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.crypto.KeyRing;
@@ -36,7 +37,7 @@ import java.util.function.Predicate;
  *
  * <p>Not thread-safe; called only by its actor.
  */
-public final class KeyAgreement {
+public final class KeyAgreement implements KeyCore {
 
     private final NodeId self;
     private NodeSet configured;
@@ -45,6 +46,7 @@ public final class KeyAgreement {
     private RingId ringId;
     private NodeSet members = NodeSet.EMPTY;
     private boolean isSynchronised;
+    private boolean acceptsUnencrypted;
     private long droppedMessages;
     private final TreeMap<NodeId, MemberKeys> known = new TreeMap<>();
 
@@ -64,6 +66,31 @@ public final class KeyAgreement {
                 : new KeyState(0, live.get(0), 0);
     }
 
+    /**
+     * The agreement of a node that begins to seal on a synchronised ring, whose members all have this key.
+     *
+     * @param sealing the members that have told that they seal already
+     */
+    static KeyAgreement turnedOn(
+            final NodeId self,
+            final NodeSet configured,
+            final int keyId,
+            final RegularConfiguration ring,
+            final SortedMap<NodeId, MemberKeys> sealing,
+            final Effects<KeyEffect> out) {
+        final KeyAgreement agreement = new KeyAgreement(self, configured, List.of(keyId), new KeyState(1, keyId, 0));
+        agreement.ringId = ring.ringId();
+        agreement.members = ring.members();
+        agreement.isSynchronised = true;
+        agreement.acceptsUnencrypted = true;
+        agreement.known.putAll(sealing);
+        out.add(new KeyEffect.Activate(keyId));
+        out.add(new KeyEffect.Store(agreement.state));
+        out.add(new KeyEffect.Log(false, "encryption is turned on, frames are sealed with " + name(keyId)));
+        agreement.tell(out);
+        return agreement;
+    }
+
     /** The keys from a node's files that it goes on with: all but the one that it retired, if there is another. */
     public static List<Integer> liveAtStart(final List<Integer> found, final KeyState stored) {
         final List<Integer> kept =
@@ -71,17 +98,17 @@ public final class KeyAgreement {
         return kept.isEmpty() ? found : kept;
     }
 
-    /** The key state of this node. */
+    @Override
     public KeyState state() {
         return state;
     }
 
-    /** The nodelist was reloaded. */
+    @Override
     public void onNodes(final NodeSet newConfigured) {
         configured = newConfigured;
     }
 
-    /** What this node knows of the keys of all nodes. */
+    @Override
     public KeyStatus status() {
         final List<KeyStatus.NodeKeys> nodes = new ArrayList<>();
         for (final NodeId node : configured) {
@@ -91,20 +118,33 @@ public final class KeyAgreement {
         return new KeyStatus(true, state, live, nodes);
     }
 
+    @Override
+    public KeyCore next() {
+        return this;
+    }
+
+    @Override
+    public void onRing(final RegularConfiguration ring, final Effects<KeyEffect> out) {
+        onConfiguration(ring.ringId(), ring.members(), out);
+    }
+
     /** A ring was installed. */
     public void onConfiguration(final RingId newRingId, final NodeSet newMembers, final Effects<KeyEffect> out) {
         ringId = newRingId;
         members = newMembers;
         isSynchronised = false;
+        if (acceptsUnencrypted) {
+            out.add(new KeyEffect.Mix(members));
+        }
         out.add(new KeyEffect.Contribute(newRingId, KeyCodec.encode(new KeyMessage.Told(own()))));
     }
 
-    /** The node has entered GATHER. */
+    @Override
     public void onSuspended() {
         isSynchronised = false;
     }
 
-    /** All members have announced their keys. */
+    @Override
     public void onSynchronised(final SortedMap<NodeId, byte[]> contributions, final Effects<KeyEffect> out) {
         known.clear();
         contributions.forEach((member, contribution) -> {
@@ -119,13 +159,14 @@ public final class KeyAgreement {
             dropWith(keys.state(), out);
         });
         notifyIfChanged(before, out);
+        refuseUnencryptedIfAllSeal(out);
         final NodeSet behind = membersWithout(keys -> keys.live().contains(state.active()));
-        if (!behind.isEmpty()) {
+        if (!behind.isEmpty() && !acceptsUnencrypted) {
             out.add(new KeyEffect.Log(true, "nodes " + behind + " have not loaded " + name(state.active())));
         }
     }
 
-    /** A message of {@code sender}, at its place in the order. */
+    @Override
     public void onMessage(final NodeId sender, final byte[] body, final Effects<KeyEffect> out) {
         final KeyMessage message = KeyCodec.decode(body);
         if (message instanceof KeyMessage.Told received) {
@@ -134,14 +175,24 @@ public final class KeyAgreement {
             follow(received.keys().state(), out);
             dropWith(received.keys().state(), out);
             notifyIfChanged(before, out);
+            refuseUnencryptedIfAllSeal(out);
         } else if (message instanceof KeyMessage.Activate activate) {
             final String rule = onActivate(activate.keyId(), out);
             answer(sender, activate.ticket(), rule, out);
         } else if (message instanceof KeyMessage.Retire retire) {
             final String rule = onRetire(retire.keyId(), out);
             answer(sender, retire.ticket(), rule, out);
-        } else {
+        } else if (message == null) {
             droppedMessages++;
+        }
+    }
+
+    /** A member tells its keys only once it seals. */
+    private void refuseUnencryptedIfAllSeal(final Effects<KeyEffect> out) {
+        if (acceptsUnencrypted && isSynchronised && membersWithout(keys -> true).isEmpty()) {
+            acceptsUnencrypted = false;
+            out.add(new KeyEffect.RefuseUnencrypted());
+            out.add(new KeyEffect.Log(false, "all members encrypt, unencrypted frames are refused"));
         }
     }
 
@@ -158,12 +209,7 @@ public final class KeyAgreement {
         }
     }
 
-    /**
-     * An operator gives this node a second key. If it is not refused, frames that are sealed with it must be accepted
-     * before the effects are applied.
-     *
-     * @return why it is not loaded, empty if it is
-     */
+    @Override
     public Optional<String> onLoad(final int keyId, final Effects<KeyEffect> out) {
         if (live.contains(keyId)) {
             return Optional.of(name(keyId) + " is already loaded");
@@ -180,12 +226,12 @@ public final class KeyAgreement {
         return Optional.empty();
     }
 
-    /** An operator wants all members to seal with this key. */
+    @Override
     public void onActivateWanted(final int keyId, final int ticket, final Effects<KeyEffect> out) {
         order(new KeyMessage.Activate(keyId, ticket), ticket, Guarantee.AGREED, out);
     }
 
-    /** An operator wants all members to drop this key. */
+    @Override
     public void onRetireWanted(final int keyId, final int ticket, final Effects<KeyEffect> out) {
         order(new KeyMessage.Retire(keyId, ticket), ticket, Guarantee.SAFE, out);
     }
@@ -199,7 +245,7 @@ public final class KeyAgreement {
         }
     }
 
-    /** A running peer has reported its key state in an answer to a challenge, which has no place in the order. */
+    @Override
     public void onPeerReported(final NodeId peer, final KeyState received, final Effects<KeyEffect> out) {
         final KeyState before = state;
         follow(received, out);

@@ -15,14 +15,16 @@ import java.util.List;
 
 /**
  * Encodes messages about keys, little-endian: type u8, and then for 1 (told) activation u64, active u16, retired u16,
- * count u8 and as many ids u16; for 2 (activate) and 3 (retire) key id u16 and ticket u32. A contribution to the
- * synchronisation of a ring is a message of type 1.
+ * count u8 and as many ids u16; for 2 (activate) and 3 (retire) key id u16 and ticket u32; for 4 (offered) key id u16,
+ * suite u8 and wanted u8. A contribution to the synchronisation of a ring is a message of type 1 or 4, or empty.
  */
 final class KeyCodec {
 
     private static final byte TOLD = 1;
     private static final byte ACTIVATE = 2;
     private static final byte RETIRE = 3;
+    private static final byte OFFERED = 4;
+    private static final int OFFERED_BYTES = 5;
     private static final int REPORTED_BYTES = 14;
     private static final int ORDER_BYTES = 7;
 
@@ -40,6 +42,15 @@ final class KeyCodec {
                     .putShort((short) state.retired())
                     .put((byte) live.size());
             live.forEach(keyId -> bytes.putShort(keyId.shortValue()));
+            return body;
+        }
+        if (message instanceof KeyMessage.Offered offered) {
+            final byte[] body = new byte[OFFERED_BYTES];
+            over(body)
+                    .put(OFFERED)
+                    .putShort((short) offered.keyId())
+                    .put((byte) offered.suite())
+                    .put((byte) (offered.isWanted() ? 1 : 0));
             return body;
         }
         if (message instanceof KeyMessage.Activate activate) {
@@ -68,6 +79,7 @@ final class KeyCodec {
                         case TOLD -> received(bytes);
                         case ACTIVATE -> new KeyMessage.Activate(id(bytes), bytes.getInt());
                         case RETIRE -> new KeyMessage.Retire(id(bytes), bytes.getInt());
+                        case OFFERED -> new KeyMessage.Offered(id(bytes), bytes.get() & 0xFF, bytes.get() != 0);
                         default -> null;
                     };
             return bytes.hasRemaining() ? null : message;

@@ -29,6 +29,12 @@ public sealed interface KeyEffect {
 
         void close(Close effect);
 
+        void mix(Mix effect);
+
+        void invite(Invite effect);
+
+        void refuseUnencrypted(RefuseUnencrypted effect);
+
         void answer(Answer effect);
 
         void log(Log effect);
@@ -79,6 +85,30 @@ public sealed interface KeyEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.close(this);
+        }
+    }
+
+    /** To the epochs: hear these peers whether or not they encrypt. */
+    record Mix(NodeSet peers) implements KeyEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.mix(this);
+        }
+    }
+
+    /** To the epochs: make these peers prove that they are running and have this key. */
+    record Invite(NodeSet peers, int keyId) implements KeyEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.invite(this);
+        }
+    }
+
+    /** To the key ring: accept no unencrypted frame any more. */
+    record RefuseUnencrypted() implements KeyEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.refuseUnencrypted(this);
         }
     }
 

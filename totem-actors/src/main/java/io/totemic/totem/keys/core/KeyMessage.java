@@ -12,6 +12,22 @@ sealed interface KeyMessage {
     /** The sender has these keys from now on. */
     record Told(MemberKeys keys) implements KeyMessage {}
 
+    /**
+     * The sender does not encrypt yet, and accepts frames that are sealed with this key.
+     *
+     * @param keyId 0 if it has no key
+     * @param suite number of the cipher suite
+     * @param isWanted whether it is ready to seal as soon as all members are
+     */
+    record Offered(int keyId, int suite, boolean isWanted) implements KeyMessage {
+
+        static final Offered NOTHING = new Offered(0, 0, false);
+
+        boolean hasKeyOf(final Offered other) {
+            return keyId == other.keyId && suite == other.suite;
+        }
+    }
+
     /** All members are to seal with this key. */
     record Activate(int keyId, int ticket) implements KeyMessage {}
 

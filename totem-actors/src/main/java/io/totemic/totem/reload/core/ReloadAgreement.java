@@ -256,6 +256,15 @@ public final class ReloadAgreement {
 
     private ReloadMessage.Report report(final ReloadId reload, final Reading reading) {
         if (reading instanceof Reading.Ready ready
+                && ready.turnsEncryptionOn()
+                && !configuration.capabilities().has(Capability.BUSY_NETWORKS)) {
+            return new ReloadMessage.Report(
+                    reload,
+                    "a member runs a build that cannot turn encryption on while it runs: upgrade it first, or stop all"
+                            + " nodes before you start any",
+                    "");
+        }
+        if (reading instanceof Reading.Ready ready
                 && !configuration.capabilities().has(Capability.ROSTERS)) {
             return new ReloadMessage.Report(
                     reload,

@@ -88,6 +88,21 @@ class KeyAgreementTest {
         }
 
         @Override
+        public void mix(final KeyEffect.Mix effect) {
+            throw new AssertionError("a node that has always encrypted hears nobody who does not");
+        }
+
+        @Override
+        public void invite(final KeyEffect.Invite effect) {
+            throw new AssertionError(effect);
+        }
+
+        @Override
+        public void refuseUnencrypted(final KeyEffect.RefuseUnencrypted effect) {
+            throw new AssertionError(effect);
+        }
+
+        @Override
         public void answer(final KeyEffect.Answer effect) {
             answers.add(effect.result());
         }

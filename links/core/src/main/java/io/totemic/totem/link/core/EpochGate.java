@@ -177,6 +177,14 @@ public final class EpochGate {
         return null;
     }
 
+    /** Challenges a peer that has sent nothing with this key yet, so that its first frames are not dropped. */
+    public void invite(
+            final NodeId peer, final int keyId, final long nowNs, final Nonce fresh, final Effects<GateEffect> out) {
+        if (peers.contains(peer)) {
+            challenge(peer, stateOf(peer), keyId, nowNs, fresh, out);
+        }
+    }
+
     /** No longer accepts the epochs of these peers until they have answered the next challenge. */
     public void close(final NodeSet closed) {
         for (final NodeId peer : closed.and(peers)) {

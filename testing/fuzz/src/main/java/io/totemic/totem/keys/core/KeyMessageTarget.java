@@ -27,7 +27,9 @@ public final class KeyMessageTarget implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
         return List.of(
-                KeyCodec.encode(new KeyMessage.Activate(0x1a2b, 7)), KeyCodec.encode(new KeyMessage.Retire(0x3c4d, 8)));
+                KeyCodec.encode(new KeyMessage.Activate(0x1a2b, 7)),
+                KeyCodec.encode(new KeyMessage.Retire(0x3c4d, 8)),
+                KeyCodec.encode(new KeyMessage.Offered(0x5e6f, 1, true)));
     }
 
     @Override
