@@ -161,7 +161,7 @@ class ReloadableFileTest {
         } finally {
             Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("r--------"));
         }
-        awaitUntil(() -> nextStart().isEmpty());
+        mend();
     }
 
     private static String page(final String path) throws Exception {

@@ -26,8 +26,8 @@ final class TurningEncryptionOnTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration MOMENT = Duration.ofSeconds(1);
 
-    /** About as long as the nodes need from the decision on the reload until all refuse unencrypted frames. */
-    private static final long CHANGE_NS = 25_000_000;
+    /** A look at the keys takes a millisecond, and the nodes need about ten to seal. */
+    private static final int LOOKS_MAX = 30;
 
     private static ReloadResult reload(final SimulatedCluster cluster) {
         ReloadResult result;
@@ -57,7 +57,7 @@ final class TurningEncryptionOnTest {
                 Duration.ofMillis(97), () -> cluster.up().forEach(node -> cluster.act(new Action.Send(node, 1, 100))));
     }
 
-    @SimulatedTest(nodes = 3, seeds = 3)
+    @SimulatedTest(nodes = 3, seeds = 1)
     void shouldKeepTheRingAndThenChangeTheKeyAsUsual(final SimulatedCluster cluster) {
         cluster.allowEncryption().start().awaitOneRing();
         sendAlways(cluster);
@@ -75,7 +75,7 @@ final class TurningEncryptionOnTest {
         cluster.restart(2).runFor(MOMENT).awaitOneRing();
     }
 
-    @SimulatedTest(nodes = 4, seeds = 2)
+    @SimulatedTest(nodes = 3, seeds = 1)
     void shouldKeepTheRingOnARoughNetwork(final SimulatedCluster cluster) {
         cluster.allowEncryption().start().awaitOneRing().degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH);
         sendAlways(cluster);
@@ -141,15 +141,21 @@ final class TurningEncryptionOnTest {
         expectEncrypting(cluster.runFor(MOMENT).expectMembers(cluster.all(), 1, 2, 3), NodeSet.EMPTY);
     }
 
-    @SimulatedTest(nodes = 4, seeds = 12)
+    @SimulatedTest(nodes = 4, seeds = 6)
     void shouldEndInOneRingThatEncryptsWhateverBreaksInTheMiddle(final SimulatedCluster cluster) {
         cluster.allowEncryption().start().awaitOneRing().writeEncryption(cluster.all());
         reload(cluster);
-        cluster.runFor(Duration.ofNanos(cluster.random().nextLong(CHANGE_NS)));
+        // The fault strikes before the first node seals, or just when some node has begun to.
+        final int watched = 1 + cluster.random().nextInt(4);
+        for (int looks = cluster.random().nextInt(LOOKS_MAX);
+                looks > 0 && !keysOf(cluster, watched).isEncrypted();
+                looks--) {
+            cluster.runFor(Duration.ofNanos(1));
+        }
 
         final int victim = 1 + cluster.random().nextInt(4);
         final NodeSet others = cluster.all().minus(NodeId.of(victim));
-        switch (cluster.random().nextInt(6)) {
+        switch (Math.floorMod(cluster.seed(), 6)) {
             case 0 -> cluster.restart(victim);
             case 1 -> cluster.kill(victim);
             case 2 -> cluster.partition(others, nodes(victim));

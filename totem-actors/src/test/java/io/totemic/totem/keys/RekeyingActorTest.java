@@ -147,6 +147,8 @@ class RekeyingActorTest {
                 new Rekeying.Load(NEW, answers.getRef()),
                 new Rekeying.Activate(NEW.keyId(), answers.getRef()),
                 new Rekeying.Retire(OLD.keyId(), answers.getRef()),
+                new Rekeying.Offer(NEW, null, true, answers.getRef()),
+                new Rekeying.Withdraw(answers.getRef()),
                 new Rekeying.PeerReported(PEER, KeyState.NONE),
                 new Rekeying.NodesChanged(NodeSet.of(SELF, PEER)),
                 new ServiceEvent.DeliverySuspended());
