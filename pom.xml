@@ -305,6 +305,7 @@
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>de.dentrassi.maven</groupId><artifactId>rpm</artifactId><version>1.13.0</version></plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.14</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.18.0</version></plugin>

@@ -16,6 +16,7 @@
   <properties>
     <!-- Who builds packages for others sets this to an address that they can write to. -->
     <deb.maintainer>totemic@localhost</deb.maintainer>
+    <staged>${project.build.directory}/staged</staged>
   </properties>
 
   <!-- Its jars are taken from its folder; this puts it first. -->
@@ -29,6 +30,47 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>files</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <delete dir="${staged}"/>
+                <copy todir="${staged}/docs">
+                  <fileset dir="${project.basedir}/../docs" includes="**/*.md,**/*.png,**/*.svg"/>
+                </copy>
+                <copy todir="${staged}/man"><fileset dir="${project.basedir}/src/main/man"/></copy>
+                <loadresource property="deb.version">
+                  <string value="${project.version}"/>
+                  <filterchain><replacestring from="-" to="~"/></filterchain>
+                </loadresource>
+                <copy file="${project.basedir}/src/main/etc/changelog" todir="${staged}">
+                  <filterset>
+                    <filter token="version" value="${deb.version}"/>
+                    <filter token="maintainer" value="${deb.maintainer}"/>
+                  </filterset>
+                </copy>
+                <!-- Debian's policy asks for the best compression, which the task gzip lacks. -->
+                <apply executable="gzip" parallel="true" failonerror="true">
+                  <arg value="-9n"/>
+                  <fileset dir="${staged}" includes="man/*,changelog"/>
+                </apply>
+                <mkdir dir="${staged}/sbin"/>
+                <symlink link="${staged}/sbin/corosync-blackbox" resource="../totemic"/>
+                <symlink link="${staged}/sbin/corosync-keygen" resource="../totemic"/>
+                <symlink link="${staged}/sbin/corosync-notifyd" resource="../totemic"/>
+                <!-- The archiver takes no link that leads nowhere. -->
+                <copy file="${project.basedir}/../totemic" todir="${staged}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
@@ -167,15 +209,15 @@
                 </data>
                 <data>
                   <type>directory</type>
-                  <src>${project.basedir}/src/main/man</src>
-                  <includes>*.5</includes>
+                  <src>${staged}/man</src>
+                  <includes>*.5.gz</includes>
                   <missingSrc>ignore</missingSrc>
                   <mapper><type>perm</type><prefix>/usr/share/man/man5</prefix></mapper>
                 </data>
                 <data>
                   <type>directory</type>
-                  <src>${project.basedir}/src/main/man</src>
-                  <includes>*.8</includes>
+                  <src>${staged}/man</src>
+                  <includes>*.8.gz</includes>
                   <missingSrc>ignore</missingSrc>
                   <mapper><type>perm</type><prefix>/usr/share/man/man8</prefix></mapper>
                 </data>
@@ -188,6 +230,21 @@
                   <type>file</type>
                   <src>${project.basedir}/../CHANGELOG.md</src>
                   <dst>/usr/share/doc/totemic/CHANGELOG.md</dst>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${staged}/changelog.gz</src>
+                  <dst>/usr/share/doc/totemic/changelog.gz</dst>
+                </data>
+                <data>
+                  <type>directory</type>
+                  <src>${staged}/docs</src>
+                  <mapper><type>perm</type><prefix>/usr/share/doc/totemic/docs</prefix></mapper>
+                </data>
+                <data>
+                  <type>file</type>
+                  <src>${project.basedir}/src/main/etc/lintian-overrides</src>
+                  <dst>/usr/share/lintian/overrides/totemic</dst>
                 </data>
                 <data>
                   <type>template</type>
@@ -350,6 +407,11 @@
                   <name>/etc/logrotate.d/corosync</name>
                   <file>${project.basedir}/src/main/rpm/logrotate</file>
                   <configuration>true</configuration><noreplace>true</noreplace>
+                </entry>
+                <entry><name>/usr/share/doc/totemic/docs</name><directory>true</directory></entry>
+                <entry>
+                  <name>/usr/share/doc/totemic/docs</name>
+                  <collect><from>${staged}/docs</from></collect>
                 </entry>
                 <entry>
                   <name>/usr/share/doc/totemic/LICENSE</name>

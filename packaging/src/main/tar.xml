@@ -7,6 +7,8 @@
     <fileSet><directory>${project.basedir}/../daemon/target/lib</directory><outputDirectory>lib</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/../testing/simulation-commands/target/lib</directory><outputDirectory>tools</outputDirectory></fileSet>
     <fileSet><directory>${project.basedir}/src/main/man</directory><outputDirectory>man</outputDirectory></fileSet>
+    <fileSet><directory>${staged}/docs</directory><outputDirectory>docs</outputDirectory></fileSet>
+    <fileSet><directory>${staged}/sbin</directory><outputDirectory>sbin</outputDirectory></fileSet>
   </fileSets>
   <files>
     <file>
@@ -61,6 +63,24 @@
       <source>${project.basedir}/src/main/etc/corosync.service</source>
       <outputDirectory>etc</outputDirectory>
       <destName>corosync.service</destName>
+      <fileMode>644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/etc/corosync-notifyd.service</source>
+      <outputDirectory>etc</outputDirectory>
+      <destName>corosync-notifyd.service</destName>
+      <fileMode>644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/etc/default</source>
+      <outputDirectory>etc/default</outputDirectory>
+      <destName>corosync</destName>
+      <fileMode>644</fileMode>
+    </file>
+    <file>
+      <source>${project.basedir}/src/main/etc/default-notifyd</source>
+      <outputDirectory>etc/default</outputDirectory>
+      <destName>corosync-notifyd</destName>
       <fileMode>644</fileMode>
     </file>
     <file>

@@ -41,7 +41,7 @@ public final class NotifydCommand implements Callable<Integer> {
     private static final int NOTICE = 5;
     private static final String NO_SNMP =
             "SNMP traps are not supported: run a program such as snmptrap with --exec, see"
-                    + " /usr/share/doc/totemic/operate/monitoring.md";
+                    + " /usr/share/doc/totemic/docs/operate/monitoring.md";
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec specification;

@@ -51,6 +51,16 @@ final class PagesTest {
                         .toList());
     }
 
+    /** The checks and the tests of the build would cost an operator many minutes. */
+    @Test
+    void shouldBuildPackagesWithoutChecksAndTests() throws IOException {
+        for (final Path page : pages()) {
+            assertThat(Files.readAllLines(page))
+                    .filteredOn(line -> line.contains("-pl packaging"))
+                    .allMatch(line -> line.contains("-Pquick -Dmaven.test.skip"));
+        }
+    }
+
     @Test
     void shouldNameOnlyPagesThatExistInCodeAndMessages() throws IOException {
         final Pattern page = Pattern.compile("docs/[\\w/-]+\\.md");
