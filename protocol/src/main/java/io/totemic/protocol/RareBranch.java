@@ -56,6 +56,10 @@ public enum RareBranch {
     FAILURE_TO_RECEIVE_IN_RECOVERY,
 
     // Ordering
+    /** A frame has more missing pieces than a node may send in one visit. */
+    REPAIR_TAKES_SEVERAL_VISITS,
+    /** Old frames are exchanged while the token carries a limit for frames. */
+    RECOVERY_UNDER_CONGESTION,
     /** A ring has used half of its seqs. */
     RING_USED_UP,
 

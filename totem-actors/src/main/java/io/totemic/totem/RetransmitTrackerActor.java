@@ -83,6 +83,10 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                     core.onReceipt(m.receipt(), effects);
                     return applied();
                 })
+                .onMessage(TrackerCommand.PieceReceived.class, m -> {
+                    core.onPiece(m.piece(), time.nowNs(), effects);
+                    return applied();
+                })
                 .onMessage(TrackerCommand.OpenForwards.class, m -> {
                     core.onOpenForwards(m.forwards());
                     return applied();
@@ -160,6 +164,22 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     @Override
     public void retransmit(final TrackerEffect.Retransmit effect) {
         frames.multicast(effect.frames());
+    }
+
+    @Override
+    public void retransmitPieces(final TrackerEffect.RetransmitPieces effect) {
+        frames.multicastPieces(effect.pieces());
+    }
+
+    @Override
+    public void reportCongestion(final TrackerEffect.ReportCongestion effect) {
+        if (effect.isOver()) {
+            TOTEM.info("The network to this node is clear again, and frames have their full length.");
+        } else {
+            TOTEM.warn("The network to this node loses many packets, probably because it is congested. The ring "
+                    + "sends shorter frames and is slower; look for other traffic that fills the switch port of "
+                    + "this node, such as a backup.");
+        }
     }
 
     @Override

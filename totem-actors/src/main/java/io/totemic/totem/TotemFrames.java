@@ -9,6 +9,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
@@ -19,6 +20,9 @@ public interface TotemFrames {
 
     /** To all other nodes; a node does not send its own frames to itself. */
     void multicast(List<RegularMessage> frames);
+
+    /** To all other nodes, on the stream of the data frames. */
+    void multicastPieces(List<Piece> pieces);
 
     /**
      * To one node, after all frames sent before. If {@code target} is this node, the token is handed back in the next

@@ -10,6 +10,7 @@ import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.TotemSettings;
@@ -30,6 +31,9 @@ public sealed interface TrackerCommand extends ProtocolMessage {
 
     /** Frames from the network, in order of arrival. */
     record FramesReceived(List<RegularMessage> frames) implements TrackerCommand {}
+
+    /** A piece of a frame from the network. */
+    record PieceReceived(Piece piece) implements TrackerCommand {}
 
     /** A token from the network, or one handed back by the link. */
     record TokenReceived(OrfToken token) implements TrackerCommand {}

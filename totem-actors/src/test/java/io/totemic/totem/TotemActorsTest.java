@@ -23,6 +23,7 @@ import io.totemic.protocol.RingTime;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.Reservation;
@@ -90,6 +91,11 @@ class TotemActorsTest {
         @Override
         public void multicast(final List<RegularMessage> frames) {
             sent.add("multicast " + frames.size());
+        }
+
+        @Override
+        public void multicastPieces(final List<Piece> pieces) {
+            sent.add("pieces " + pieces.size());
         }
 
         @Override

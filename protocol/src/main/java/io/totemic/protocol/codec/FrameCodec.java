@@ -12,6 +12,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
@@ -45,6 +46,9 @@ public final class FrameCodec {
         }
         if (message instanceof Receipt receipt) {
             return ReceiptCodec.encode(receipt, buffer, offset);
+        }
+        if (message instanceof Piece piece) {
+            return PieceCodec.encode(piece, buffer, offset);
         }
         if (message instanceof Join join) {
             return JoinCodec.encode(join, buffer, offset);
@@ -92,6 +96,7 @@ public final class FrameCodec {
             case FrameLayout.TYPE_FORWARD -> ForwardCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.decode(buffer, offset, order, known);
             case FrameLayout.TYPE_TRIAL -> TrialCodec.decode(buffer, offset, order);
+            case FrameLayout.TYPE_PIECE -> PieceCodec.decode(buffer, offset, length, order, known);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

@@ -5,6 +5,7 @@
 package io.totemic.protocol.codec;
 
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -31,6 +32,7 @@ public final class FrameLayout {
     public static final int TYPE_FORWARD = 9;
     public static final int TYPE_RECEIPT = 10;
     public static final int TYPE_TRIAL = 11;
+    public static final int TYPE_PIECE = 12;
 
     /** Length of a trial without notes and padding. */
     public static final int TRIAL_HEADER_LENGTH = 32;
@@ -63,6 +65,9 @@ public final class FrameLayout {
     public static final int MCAST_GUARANTEE_OFFSET = 41;
     public static final int MCAST_HEADER_LENGTH = 45;
 
+    public static final int PIECE_TRAILER_LENGTH = 3;
+    public static final int PIECE_MAX_LENGTH = MCAST_HEADER_LENGTH + Piece.BYTES + PIECE_TRAILER_LENGTH;
+
     public static final int TOKEN_SEQ_OFFSET = 13;
     public static final int TOKEN_TOKEN_SEQ_OFFSET = 17;
     public static final int TOKEN_ARU_OFFSET = 21;
@@ -82,6 +87,13 @@ public final class FrameLayout {
     public static final int TOKEN_PACKET_BYTES_OFFSET = 8;
     public static final int TOKEN_VETO_OFFSET = 10;
     public static final int TOKEN_TRAILER_LENGTH = 12;
+
+    /** Offsets in the optional mark of congestion, which follows the trailer and ends with a u64 for each request. */
+    public static final int TOKEN_FRAME_PIECES_OFFSET = 0;
+
+    public static final int TOKEN_REPAIRS_OFFSET = 1;
+    public static final int TOKEN_CONGESTION_HOPS_OFFSET = 2;
+    public static final int TOKEN_MISSING_PIECES_OFFSET = 4;
 
     public static final int JOIN_SYSTEM_FROM_OFFSET = 13;
     public static final int JOIN_PROC_COUNT_OFFSET = 17;
@@ -119,8 +131,10 @@ public final class FrameLayout {
 
     /** Maximum length of the frames that carry no messages, if no list has more than {@code nodes} entries. */
     public static int longestWithoutData(final int nodes) {
-        final int token =
-                TOKEN_RTR_LIST_OFFSET + OrfToken.RETRANSMIT_ENTRIES_MAX * TOKEN_RTR_ENTRY_LENGTH + TOKEN_TRAILER_LENGTH;
+        final int token = TOKEN_RTR_LIST_OFFSET
+                + OrfToken.RETRANSMIT_ENTRIES_MAX * (TOKEN_RTR_ENTRY_LENGTH + Long.BYTES)
+                + TOKEN_TRAILER_LENGTH
+                + TOKEN_MISSING_PIECES_OFFSET;
         final int commitToken = COMMIT_LISTS_OFFSET + nodes * (Integer.BYTES + COMMIT_ENTRY_LENGTH);
         final int join = JOIN_LISTS_OFFSET + 2 * nodes * Integer.BYTES;
         final int mergeDetect = MERGE_DETECT_LENGTH + HEARING_LISTS_OFFSET + 2 * nodes * Integer.BYTES;

@@ -44,18 +44,19 @@ public final class FrameSanity {
             case FrameLayout.TYPE_FORWARD -> ForwardCodec.check(buffer, offset, length);
             case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.check(buffer, offset, length);
             case FrameLayout.TYPE_TRIAL -> TrialCodec.check(buffer, offset, length, order);
+            case FrameLayout.TYPE_PIECE -> PieceCodec.check(buffer, offset, length, order);
             default -> FrameFault.TYPE;
         };
     }
 
     /**
      * Whether a validated frame may come from {@code transmitter}: either the frame names that node as its sender, or
-     * it is a data frame, which any member may retransmit.
+     * it is a data frame or a piece of one, which any member may retransmit.
      */
     public static boolean maySend(final int transmitter, final DirectBuffer buffer, final int offset) {
         final int senderOffset =
                 switch (buffer.getByte(offset + FrameLayout.TYPE_OFFSET)) {
-                    case FrameLayout.TYPE_MCAST -> -1;
+                    case FrameLayout.TYPE_MCAST, FrameLayout.TYPE_PIECE -> -1;
                     case FrameLayout.TYPE_JOIN -> FrameLayout.JOIN_SYSTEM_FROM_OFFSET;
                     case FrameLayout.TYPE_MERGE_DETECT -> FrameLayout.MERGE_DETECT_SYSTEM_FROM_OFFSET;
                     default -> FrameLayout.NODE_ID_OFFSET;

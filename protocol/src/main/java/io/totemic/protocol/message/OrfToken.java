@@ -27,6 +27,7 @@ import java.util.Arrays;
  * @param retransmitRequests the requested seqs, at most 30; not copied
  * @param reservation which member keeps the right to number. Its frames may then be beyond {@code seq}
  * @param vetoHops for how many more hops no reservation may begin or continue
+ * @param congestion whether frames must be short, and which pieces are requested
  */
 public record OrfToken(
         NodeId sender,
@@ -40,7 +41,8 @@ public record OrfToken(
         boolean isRetransmitting,
         int[] retransmitRequests,
         Reservation reservation,
-        int vetoHops)
+        int vetoHops,
+        Congestion congestion)
         implements TotemMessage {
 
     /** Maximum number of retransmit requests in a token. */
@@ -73,6 +75,7 @@ public record OrfToken(
         draft.retransmitRequests = retransmitRequests;
         draft.reservation = reservation;
         draft.vetoHops = vetoHops;
+        draft.congestion = congestion;
         return draft;
     }
 
@@ -103,7 +106,8 @@ public record OrfToken(
                 + Integer.toUnsignedString(seq) + " aru=" + Integer.toUnsignedString(aru) + "@"
                 + Integer.toUnsignedString(aruAddress) + " fcc=" + fccMessages + " backlog=" + backlogMessages
                 + (isRetransmitting ? " retransmitting" : "") + " rtr=" + Arrays.toString(retransmitRequests)
-                + (isReserved() ? " " + reservation : "") + (vetoHops > 0 ? " veto=" + vetoHops : "");
+                + (isReserved() ? " " + reservation : "") + (vetoHops > 0 ? " veto=" + vetoHops : "")
+                + (congestion.isPresent() ? " " + congestion : "");
     }
 
     /** A mutable token. */
@@ -120,6 +124,7 @@ public record OrfToken(
         private int[] retransmitRequests = NO_REQUESTS;
         private Reservation reservation = Reservation.NONE;
         private int vetoHops;
+        private Congestion congestion = Congestion.NONE;
 
         private Draft(final NodeId sender, final RingId ringId) {
             this.sender = sender;
@@ -187,6 +192,12 @@ public record OrfToken(
             return this;
         }
 
+        /** See {@link OrfToken#congestion()}. */
+        public Draft congestion(final Congestion value) {
+            congestion = value;
+            return this;
+        }
+
         /** Creates the token. */
         public OrfToken build() {
             return new OrfToken(
@@ -201,7 +212,8 @@ public record OrfToken(
                     isRetransmitting,
                     retransmitRequests,
                     reservation,
-                    vetoHops);
+                    vetoHops,
+                    congestion);
         }
     }
 }

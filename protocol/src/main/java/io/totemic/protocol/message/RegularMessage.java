@@ -25,6 +25,11 @@ public record RegularMessage(
         NodeId sender, int seq, int thisSeqno, RingId ringId, boolean isEncapsulated, boolean isSafe, byte[] payload)
         implements TotemMessage {
 
+    /** The same frame with another payload. */
+    public RegularMessage withPayload(final byte[] other) {
+        return new RegularMessage(sender, seq, thisSeqno, ringId, isEncapsulated, isSafe, other);
+    }
+
     @Override
     public String toString() {
         return "mcast " + ringId + ":" + Integer.toUnsignedString(seq) + " from " + sender

@@ -17,4 +17,5 @@ public sealed interface TotemMessage
                 Beacon,
                 Forward,
                 Receipt,
-                Trial {}
+                Trial,
+                Piece {}

@@ -40,7 +40,7 @@ class FrameProperties {
     Arbitrary<byte[]> rubbish() {
         return Combinators.combine(
                         Arbitraries.of("70c0", "c070"),
-                        Arbitraries.integers().between(0, 7),
+                        Arbitraries.integers().between(0, FrameLayout.TYPE_PIECE),
                         Arbitraries.bytes().array(byte[].class).ofMaxSize(120))
                 .as((magic, type, tail) -> {
                     final byte[] frame = Arrays.copyOf(Frames.hex(magic + "03"), 4 + tail.length);

@@ -13,17 +13,20 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
+import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.message.Trial;
+import java.util.Arrays;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -46,7 +49,9 @@ final class TotemMessages {
                 pulses(),
                 beacons(),
                 trials(),
-                receipts());
+                receipts(),
+                pieces(),
+                congestedTokens());
     }
 
     static Arbitrary<NodeId> nodes() {
@@ -95,6 +100,31 @@ final class TotemMessages {
                         Arbitraries.of(true, false),
                         Arbitraries.bytes().array(byte[].class).ofMaxSize(60))
                 .as(RegularMessage::new);
+    }
+
+    static Arbitrary<Piece> pieces() {
+        return Combinators.combine(
+                        regularMessages(),
+                        Arbitraries.integers().between(1, 65_535),
+                        Arbitraries.integers().between(0, 63))
+                .as((frame, bytes, index) -> Piece.of(
+                        frame.withPayload(Arrays.copyOf(frame.payload(), bytes)),
+                        index % Long.bitCount(Piece.allOf(bytes))));
+    }
+
+    static Arbitrary<OrfToken> congestedTokens() {
+        return Combinators.combine(
+                        orfTokens(),
+                        Arbitraries.integers().between(1, Congestion.FRAME_PIECES_MAX),
+                        Arbitraries.integers().between(1, 255),
+                        Arbitraries.longs().array(long[].class).ofSize(OrfToken.RETRANSMIT_ENTRIES_MAX))
+                .as((token, framePieces, count, missing) -> token.edit()
+                        .congestion(new Congestion(
+                                framePieces,
+                                count,
+                                256 - count,
+                                Arrays.copyOf(missing, token.retransmitRequestCount())))
+                        .build());
     }
 
     static Arbitrary<MergeDetect> mergeDetects() {

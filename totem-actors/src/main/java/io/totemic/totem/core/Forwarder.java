@@ -159,10 +159,10 @@ final class Forwarder {
         };
     }
 
-    /** The next of those frames; null if there is none. */
-    Packet nextPacket(final SendQueue queue) {
+    /** The next of those frames; null if there is none. A forward keeps its length, even above {@code maxBytes}. */
+    Packet nextPacket(final SendQueue queue, final int maxBytes) {
         if (unnumbered.isEmpty()) {
-            return queue.nextPacket();
+            return queue.nextPacket(maxBytes);
         }
         final Forward forward = removeFirst();
         return new Packet(forward.packet(), forward.mayLack(), forward.isUrgent());

@@ -5,6 +5,7 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.SequenceNumbers;
+import io.totemic.protocol.message.Congestion;
 
 /**
  * Counts visits without progress, and decides when a ring is idle enough for its token to be held: after
@@ -16,6 +17,7 @@ final class IdleWatch {
     private int seqnoUnchangedConst;
     private int lastSeq;
     private int lastAru;
+    private int lastRepairs;
     private int unchangedVisits;
     private long unchangedSinceNs;
 
@@ -51,6 +53,14 @@ final class IdleWatch {
             unchangedSinceNs = nowNs;
         }
         return true;
+    }
+
+    /** A member that receives pieces makes progress, although the aru stands still until a frame is whole. */
+    void onRepairs(final Congestion congestion, final long nowNs) {
+        if (congestion.isPresent() && congestion.repairs() != lastRepairs) {
+            reset(nowNs);
+        }
+        lastRepairs = congestion.repairs();
     }
 
     /** A node has something to send. */

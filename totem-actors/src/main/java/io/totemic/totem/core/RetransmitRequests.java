@@ -5,7 +5,9 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.message.OrfToken;
-import java.util.Arrays;
+import io.totemic.protocol.message.Piece;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Decides which missing frames a node requests: those that were missing on {@code miss_count_const} token visits and
@@ -22,19 +24,28 @@ final class RetransmitRequests {
      */
     static final int WATCHED_MAX = 6 * OrfToken.RETRANSMIT_ENTRIES_MAX;
 
+    /** A frame that is missing. */
+    private static final class Miss {
+        private final int seq;
+        private int visits;
+        private long sinceNs;
+        private boolean wasRequested;
+
+        Miss(final int seq, final long sinceNs) {
+            this.seq = seq;
+            this.sinceNs = sinceNs;
+        }
+    }
+
+    private final SortQueue queue;
+    private final PartialFrames partials;
     private int missCountConst;
-    private int[] seqs = new int[WATCHED_MAX];
-    private int[] misses = new int[WATCHED_MAX];
-    private long[] sinceNs = new long[WATCHED_MAX];
-    private int count;
+    private List<Miss> misses = List.of();
 
-    // The scan writes into these arrays, then swaps them with those above.
-    private int[] nextSeqs = new int[WATCHED_MAX];
-    private int[] nextMisses = new int[WATCHED_MAX];
-    private long[] nextSinceNs = new long[WATCHED_MAX];
-
-    RetransmitRequests(final int missCountConst) {
+    RetransmitRequests(final int missCountConst, final SortQueue queue, final PartialFrames partials) {
         this.missCountConst = missCountConst;
+        this.queue = queue;
+        this.partials = partials;
     }
 
     /** Changes on how many visits a frame must be missing. */
@@ -43,60 +54,57 @@ final class RetransmitRequests {
     }
 
     /**
-     * Returns the requests on the token and those that this node adds.
+     * Adds the requests of this node to those that it could not serve.
      *
-     * @param standing requests that this node could not serve
      * @param tokenSeq highest seq on the ring
+     * @param isCongested whether frames are repeated in pieces
+     * @return whether this node has asked for one of these frames before
      */
-    int[] add(final int[] standing, final SortQueue queue, final int tokenSeq, final long nowNs) {
-        int[] requests = standing;
-        int previous = 0;
-        int found = 0;
-        for (int seq = queue.aru() + 1; seq - tokenSeq <= 0 && found < WATCHED_MAX && queue.isWithin(seq); seq++) {
+    boolean add(final RequestList requests, final int tokenSeq, final boolean isCongested, final long nowNs) {
+        misses = queue.aru() - tokenSeq >= 0 ? List.of() : findMisses(tokenSeq, nowNs);
+        boolean isRepeated = false;
+        for (final Miss miss : misses) {
+            miss.visits++;
+            if (miss.visits < missCountConst
+                    || nowNs - miss.sinceNs < TotemSettings.MISS_TIME_NS
+                    || requests.isFull()) {
+                continue;
+            }
+            final long standing = requests.piecesOf(miss.seq);
+            final long missing = isCongested ? partials.missingOf(miss.seq) : Piece.ALL;
+            // Nothing tells which pieces a frame has of which none has arrived, so any request for it has to do.
+            final long wanted = missing == Piece.ALL && standing != 0 ? 0 : missing & ~standing;
+            if (wanted == 0) {
+                continue;
+            }
+            if (isCongested && miss.seq == queue.aru() + 1) {
+                // All delivery waits for this frame, and the pieces of a full list take some fifty visits.
+                requests.addFirst(miss.seq, wanted);
+            } else {
+                requests.addLast(miss.seq, wanted);
+            }
+            isRepeated |= miss.wasRequested;
+            miss.wasRequested = true;
+            miss.visits = 0;
+            miss.sinceNs = nowNs;
+        }
+        return isRepeated;
+    }
+
+    private List<Miss> findMisses(final int tokenSeq, final long nowNs) {
+        final List<Miss> found = new ArrayList<>();
+        int known = 0;
+        for (int seq = queue.aru() + 1;
+                seq - tokenSeq <= 0 && found.size() < WATCHED_MAX && queue.isWithin(seq);
+                seq++) {
             if (queue.get(seq) != null) {
                 continue;
             }
-            while (previous < count && seqs[previous] - seq < 0) {
-                previous++;
+            while (known < misses.size() && misses.get(known).seq - seq < 0) {
+                known++;
             }
-            final boolean isKnown = previous < count && seqs[previous] == seq;
-            nextSeqs[found] = seq;
-            nextMisses[found] = isKnown ? misses[previous] + 1 : 1;
-            nextSinceNs[found] = isKnown ? sinceNs[previous] : nowNs;
-            if (nextMisses[found] >= missCountConst
-                    && nowNs - nextSinceNs[found] >= TotemSettings.MISS_TIME_NS
-                    && requests.length < OrfToken.RETRANSMIT_ENTRIES_MAX
-                    && !contains(requests, seq)) {
-                requests = Arrays.copyOf(requests, requests.length + 1);
-                requests[requests.length - 1] = seq;
-                nextMisses[found] = 0;
-                nextSinceNs[found] = nowNs;
-            }
-            found++;
+            found.add(known < misses.size() && misses.get(known).seq == seq ? misses.get(known) : new Miss(seq, nowNs));
         }
-        swap(found);
-        return requests;
-    }
-
-    private void swap(final int found) {
-        final int[] oldSeqs = seqs;
-        final int[] oldMisses = misses;
-        final long[] oldSinceNs = sinceNs;
-        seqs = nextSeqs;
-        misses = nextMisses;
-        sinceNs = nextSinceNs;
-        nextSeqs = oldSeqs;
-        nextMisses = oldMisses;
-        nextSinceNs = oldSinceNs;
-        count = found;
-    }
-
-    private static boolean contains(final int[] requests, final int seq) {
-        for (final int request : requests) {
-            if (request == seq) {
-                return true;
-            }
-        }
-        return false;
+        return found;
     }
 }

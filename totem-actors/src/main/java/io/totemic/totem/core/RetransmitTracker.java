@@ -6,6 +6,7 @@ package io.totemic.totem.core;
 
 import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.membership.core.SealReport;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
@@ -17,6 +18,7 @@ import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ public final class RetransmitTracker {
     private final SlowReceiverWatch slowReceivers;
     private final TokenDelayWatch tokenDelays;
     private final List<Forward> openForwards = new ArrayList<>();
+    private final FrameLimit frameLimit = new FrameLimit();
     private Mode mode = Mode.SUSPENDED;
     private RingFrames installed;
     private RingFrames recovering;
@@ -101,6 +104,23 @@ public final class RetransmitTracker {
         deliverInOrder(out);
     }
 
+    /** A piece of a frame from the network. The last missing piece counts as the arrival of the frame. */
+    public void onPiece(final Piece piece, final long nowNs, final Effects<TrackerEffect> out) {
+        final RingFrames frames = framesOf(piece.part().ringId());
+        final RegularMessage whole = frames == null ? null : frames.partials.add(piece);
+        if (whole != null) {
+            onFrames(List.of(whole), nowNs, out);
+        }
+    }
+
+    /** The ring under recovery or the installed one, if it has this id; null otherwise. */
+    private RingFrames framesOf(final RingId ringId) {
+        if (recovering != null && ringId.equals(recovering.ringId)) {
+            return recovering;
+        }
+        return installed != null && ringId.equals(installed.ringId) ? installed : null;
+    }
+
     private void onFrame(final RegularMessage frame, final long nowNs, final Effects<TrackerEffect> out) {
         final RingId ringId = frame.ringId();
         if (recovering != null && ringId.equals(recovering.ringId)) {
@@ -122,7 +142,7 @@ public final class RetransmitTracker {
         final RingFrames frames = current();
         final TokenArrival.Outcome outcome = frames == null || !frames.isTokenMade
                 ? null
-                : TokenArrival.run(token, frames, mode == Mode.OPERATING, settings, nowNs);
+                : TokenArrival.run(token, frames, mode == Mode.OPERATING, frameLimit, settings, nowNs);
         if (outcome == null) {
             droppedTokens++;
             return;
@@ -133,20 +153,28 @@ public final class RetransmitTracker {
         }
         wasReserved = token.isReserved();
         tokenDelays.onToken(token.ringId(), settings.timers().tokenNs(), nowNs, out);
-        if (!outcome.retransmissions().isEmpty()) {
-            retransmittedFrames += outcome.retransmissions().size();
-            out.add(new TrackerEffect.Retransmit(outcome.retransmissions()));
-        }
+        retransmit(outcome.served(), out);
         final TokenArrival arrival = outcome.arrival();
-        requestedFrames += Math.max(
-                0,
-                arrival.token().retransmitRequestCount()
-                        + arrival.retransmitted()
-                        - arrival.requestsOnArrival().length);
+        requestedFrames += outcome.requested();
+        if (frameLimit.takeWarning(arrival.hasNewPieces(), nowNs)) {
+            out.add(new TrackerEffect.ReportCongestion(false));
+        } else if (frameLimit.takeAllClear()) {
+            out.add(new TrackerEffect.ReportCongestion(true));
+        }
         out.add(new TrackerEffect.PassToken(arrival));
         if (mode == Mode.OPERATING) {
             receipts.onToken();
             deliver(receipts.takeDeliverable(token.isReserved(), out), out);
+        }
+    }
+
+    private void retransmit(final Retransmission served, final Effects<TrackerEffect> out) {
+        retransmittedFrames += served.countedFrames();
+        if (!served.frames().isEmpty()) {
+            out.add(new TrackerEffect.Retransmit(served.frames()));
+        }
+        if (!served.pieces().isEmpty()) {
+            out.add(new TrackerEffect.RetransmitPieces(served.pieces()));
         }
     }
 
@@ -188,9 +216,7 @@ public final class RetransmitTracker {
             final List<RegularMessage> originated,
             final long nowNs,
             final Effects<TrackerEffect> out) {
-        final RingFrames frames = recovering != null && ringId.equals(recovering.ringId)
-                ? recovering
-                : installed != null && ringId.equals(installed.ringId) ? installed : null;
+        final RingFrames frames = framesOf(ringId);
         if (frames == null) {
             // Numbered for an attempt that has failed since.
             RareBranch.FRAMES_OF_A_FAILED_ATTEMPT.reach();
@@ -250,6 +276,9 @@ public final class RetransmitTracker {
         Invariants.check(isSealed, "cannot recover ring %s: it was not sealed", plan.oldRingId());
         recovering = new RingFrames(plan.ringId(), settings, forgedFrames);
         recovering.isTokenMade = !plan.ringId().representative().equals(settings.self());
+        recovering.congestionHops = plan.capabilities().has(Capability.BUSY_NETWORKS)
+                ? plan.members().size()
+                : 0;
         transitional = plan.transitional();
         mode = Mode.RECOVERING;
         out.add(new TrackerEffect.PassRecover(
@@ -391,6 +420,7 @@ public final class RetransmitTracker {
         }
         final boolean isNew = frames.queue.putReceived(frame);
         if (isNew) {
+            frameLimit.onFrame();
             noteStored(frame, out);
         } else {
             duplicateFrames++;

@@ -30,7 +30,13 @@ final class RingFrames {
     final RingId ringId;
     final SortQueue queue;
     final UselessRetransmissions vain = new UselessRetransmissions();
+    final RequestList requestList = new RequestList();
     final RetransmitRequests requests;
+    final PartialFrames partials;
+
+    /** The number of members if all of them know congestion and pieces, and 0 otherwise. */
+    int congestionHops;
+
     int delivered;
     int lastTokenSeq;
 
@@ -77,7 +83,8 @@ final class RingFrames {
         this.forgedFrames = forgedFrames;
         self = settings.self();
         queue = new SortQueue(settings.initialSeq());
-        requests = new RetransmitRequests(settings.loss().missCountConst());
+        partials = new PartialFrames(queue, settings.initialSeq());
+        requests = new RetransmitRequests(settings.loss().missCountConst(), queue, partials);
         delivered = settings.initialSeq();
         safeUpTo = settings.initialSeq();
         deliverableUpTo = settings.initialSeq();

@@ -98,7 +98,12 @@ final class SendQueue {
      * is.
      */
     Packet nextPacket() {
-        return pack(maxPayloadBytes, false);
+        return nextPacket(maxPayloadBytes);
+    }
+
+    /** The same with a limit for this packet alone. */
+    Packet nextPacket(final int maxBytes) {
+        return pack(Math.min(maxBytes, maxPayloadBytes), false);
     }
 
     /** The next packet for a sequencer, which ends before the first ordinary message; null if there is none. */

@@ -53,7 +53,7 @@ final class Sequencing {
             holder.ring.idleWatch.reset(nowNs);
         }
         forwarder.onToken(token, arrival.trackerAru(), arrival.released(), nowNs);
-        if (token.retransmitRequestCount() > 0 || forwarder.isOverdue(nowNs)) {
+        if (token.retransmitRequestCount() > 0 || token.congestion().isPresent() || forwarder.isOverdue(nowNs)) {
             policy.onLoss(nowNs);
         }
     }

@@ -73,6 +73,10 @@ public final class StallWatch {
         if (isSynchronised) {
             behindSinceNs = since(behindSinceNs, aru, token.aru(), token.seq(), nowNs);
         }
+        if (arrival.hasNewPieces()) {
+            // The repair is under way, so the wait begins anew.
+            missingSinceNs = Deadlines.NONE;
+        }
         final boolean isSameMissing = missingSinceNs != Deadlines.NONE && arrival.trackerAru() == ownAru;
         missingVisits = isSameMissing ? missingVisits + 1 : 1;
         hasRepairFailed = missingVisits > repairVisits;

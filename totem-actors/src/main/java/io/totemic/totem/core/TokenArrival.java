@@ -5,11 +5,8 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.SequenceNumbers;
+import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.OrfToken;
-import io.totemic.protocol.message.RegularMessage;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 
 /**
  * The tracker's half of a token visit, and what it passes on to the holder.
@@ -21,7 +18,7 @@ import java.util.List;
  *  2 check ring and duplicate                             tracker, {@link #run}
  *  3 free what all members have, deliver what is safe     tracker
  *  4 serve the retransmit list                            tracker
- *  5 request missing frames                               tracker
+ *  5 request missing frames, mark congestion              tracker
  *  6 count idle visits, decide whether to hold the token  holder, {@link TokenVisit#run}
  *  7 flow control                                         holder
  *  8 number and send new frames                           holder
@@ -42,11 +39,28 @@ import java.util.List;
  * @param retransmitted frames that this node sent again in this visit
  * @param trackerAru seq up to which this node has received everything, without the frames of this visit
  * @param released highest seq freed
+ * @param hasNewPieces whether a missing piece has arrived since the last visit
  */
-public record TokenArrival(OrfToken token, int[] requestsOnArrival, int retransmitted, int trackerAru, int released) {
+public record TokenArrival(
+        OrfToken token,
+        int[] requestsOnArrival,
+        int retransmitted,
+        int trackerAru,
+        int released,
+        boolean hasNewPieces) {
+
+    /** An arrival at a node that has received no piece since the last one. */
+    public TokenArrival(
+            final OrfToken token,
+            final int[] requestsOnArrival,
+            final int retransmitted,
+            final int trackerAru,
+            final int released) {
+        this(token, requestsOnArrival, retransmitted, trackerAru, released, false);
+    }
 
     /** The result of the tracker's half. */
-    record Outcome(TokenArrival arrival, List<RegularMessage> retransmissions) {}
+    record Outcome(TokenArrival arrival, Retransmission served, int requested) {}
 
     /**
      * Runs the tracker's half on {@code frames}.
@@ -57,6 +71,7 @@ public record TokenArrival(OrfToken token, int[] requestsOnArrival, int retransm
             final OrfToken token,
             final RingFrames frames,
             final boolean isOperational,
+            final FrameLimit limit,
             final TotemSettings settings,
             final long nowNs) {
         final SortQueue queue = frames.queue;
@@ -68,47 +83,52 @@ public record TokenArrival(OrfToken token, int[] requestsOnArrival, int retransm
         }
         frames.noteToken(token, isOperational);
 
-        final int sent = FlowControl.sentInRotation(token, settings.flow().windowSizeMessages());
-        final int budget = Math.min(
-                settings.flow().maxMessages(), Math.max(1, settings.flow().windowSizeMessages() - sent));
-        final int[] onArrival = token.retransmitRequests();
-        final List<RegularMessage> served = onArrival.length == 0 ? List.of() : new ArrayList<>();
-        final int[] unserved = onArrival.length == 0 ? onArrival : serve(onArrival, frames, budget, settings, served);
+        final boolean hasNewPieces = frames.partials.onToken();
+        final RequestList requests = frames.requestList;
+        requests.clear();
+        final Retransmission served = Retransmission.serve(token, frames, settings, requests);
+        final int unserved = requests.size();
         // After an accelerated token, frames of the last rotation may still be on their way.
         final int expected = settings.flow().acceleratedWindow() == 0 ? token.seq() : frames.lastTokenHighSeq;
         frames.lastTokenHighSeq = token.seq();
-        final int[] requests = frames.requests.add(unserved, queue, expected, nowNs);
+        limit.onToken(nowNs);
+        if (frames.requests.add(requests, expected, token.congestion().isPresent(), nowNs)
+                && frames.congestionHops > 0) {
+            limit.onRepeatedRequest(nowNs);
+        }
+        final Congestion congestion = congestionAfter(token.congestion(), limit.framePieces(), frames, hasNewPieces);
+        final boolean isUnchanged = token.retransmitRequestCount() == 0
+                && requests.size() == 0
+                && !token.congestion().isPresent()
+                && !congestion.isPresent();
         return new Outcome(
                 new TokenArrival(
-                        onArrival.length == 0 && requests.length == 0
+                        isUnchanged
                                 ? token
-                                : token.edit().retransmitRequests(requests).build(),
-                        onArrival,
-                        served.size(),
+                                : token.edit()
+                                        .retransmitRequests(requests.seqs())
+                                        .congestion(congestion)
+                                        .build(),
+                        token.retransmitRequests(),
+                        served.countedFrames(),
                         frames.aruFor(token),
-                        queue.released()),
-                served);
+                        queue.released(),
+                        hasNewPieces),
+                served,
+                requests.size() - unserved);
     }
 
-    /** Adds the frames that are sent again to {@code served}; returns the requests that are not served. */
-    private static int[] serve(
-            final int[] onArrival,
-            final RingFrames frames,
-            final int budget,
-            final TotemSettings settings,
-            final List<RegularMessage> served) {
-        final int[] unserved = new int[onArrival.length];
-        int unservedCount = 0;
-        final VisitBytes bytes = new VisitBytes(settings, 0);
-        for (final int seq : onArrival) {
-            final RegularMessage frame = served.size() < budget && bytes.hasCapacity() ? frames.queue.get(seq) : null;
-            if (frame == null || !frames.vain.mayAnswer(seq)) {
-                unserved[unservedCount++] = seq;
-            } else {
-                served.add(frame);
-                bytes.add(frame);
-            }
-        }
-        return Arrays.copyOf(unserved, unservedCount);
+    /** The strictest limit of any member holds. It ends after one rotation, unless a member still wants it. */
+    private static Congestion congestionAfter(
+            final Congestion arrived, final int ownPieces, final RingFrames frames, final boolean hasNewPieces) {
+        final boolean isOwn = ownPieces > 0 && (arrived.hops() <= 1 || ownPieces <= arrived.framePieces());
+        final int hops = isOwn ? frames.congestionHops : arrived.hops() - 1;
+        return hops <= 0
+                ? Congestion.NONE
+                : new Congestion(
+                        isOwn ? ownPieces : arrived.framePieces(),
+                        hops,
+                        (arrived.repairs() + (hasNewPieces ? 1 : 0)) & 0xFF,
+                        frames.requestList.pieces());
     }
 }

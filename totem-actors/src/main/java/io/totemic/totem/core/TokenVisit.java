@@ -5,6 +5,7 @@
 package io.totemic.totem.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
@@ -205,6 +206,7 @@ final class TokenVisit {
         }
         ring.noteSeq(token.seq());
         ring.loneSenderWatch.onToken(nowNs);
+        ring.idleWatch.onRepairs(token.congestion(), nowNs);
         if (ring.idleWatch.onToken(token.seq(), token.aru(), ring.isLastSender, nowNs)) {
             if (!holder.deadlines.isArmed(HolderDeadline.MERGE_DETECT)) {
                 holder.deadlines.set(
@@ -249,8 +251,12 @@ final class TokenVisit {
         }
         final List<RegularMessage> frames = new ArrayList<>(Math.min(allowed, backlog));
         final VisitBytes bytes = new VisitBytes(settings, sentFrames);
+        // Old frames cannot be shortened, so under congestion fewer of them are sent.
+        long leftBytes = (long) allowed * token.congestion().payloadBytes();
+        RareBranch.RECOVERY_UNDER_CONGESTION.reachIf(
+                ring.recovery != null && token.congestion().isPresent());
         int seq = token.seq();
-        while (frames.size() < allowed && bytes.hasCapacity()) {
+        while (frames.size() < allowed && leftBytes > 0 && bytes.hasCapacity()) {
             final RegularMessage frame =
                     ring.recovery == null ? nextFrame(seq + 1) : nextOldFrame(seq + 1, ring.recoveryFrames.pollFirst());
             if (frame == null) {
@@ -259,12 +265,14 @@ final class TokenVisit {
             seq++;
             frames.add(frame);
             bytes.add(frame);
+            leftBytes -= frame.payload().length;
         }
         return frames;
     }
 
     private RegularMessage nextFrame(final int seq) {
-        final Packet packet = holder.forwarder.nextPacket(holder.sendQueue);
+        final Packet packet =
+                holder.forwarder.nextPacket(holder.sendQueue, token.congestion().payloadBytes());
         return packet == null
                 ? null
                 : new RegularMessage(

@@ -10,6 +10,7 @@ import io.totemic.protocol.Configuration;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.List;
@@ -23,6 +24,10 @@ public sealed interface TrackerEffect {
     /** One method for each effect, so that an effect that is not handled is a compile error. */
     interface Handler {
         void retransmit(Retransmit effect);
+
+        void retransmitPieces(RetransmitPieces effect);
+
+        void reportCongestion(ReportCongestion effect);
 
         void sendNumbered(SendNumbered effect);
 
@@ -68,6 +73,22 @@ public sealed interface TrackerEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.retransmit(this);
+        }
+    }
+
+    /** Multicast these pieces of frames. */
+    record RetransmitPieces(List<Piece> pieces) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.retransmitPieces(this);
+        }
+    }
+
+    /** Log that the paths to this node are congested, or that they no longer are. */
+    record ReportCongestion(boolean isOver) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.reportCongestion(this);
         }
     }
 

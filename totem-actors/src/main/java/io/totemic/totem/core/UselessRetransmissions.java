@@ -40,4 +40,13 @@ final class UselessRetransmissions {
         answers[place] = 1;
         return true;
     }
+
+    /** The answer that {@link #mayAnswer} has just allowed goes on in a later visit, and counts only then. */
+    void onUnfinished(final int seq) {
+        for (int i = 0; i < count; i++) {
+            if (seqs[i] == seq) {
+                answers[i]--;
+            }
+        }
+    }
 }

@@ -16,6 +16,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
@@ -191,6 +192,11 @@ public final class FrameAdapter implements LoopDuty {
         if (message instanceof RegularMessage frame) {
             receivedDataFrames++;
             batch.add(frame);
+            return;
+        }
+        if (message instanceof Piece piece) {
+            receivedDataFrames++;
+            tracker.tell(new TrackerCommand.PieceReceived(piece));
             return;
         }
         if (message instanceof Forward forward) {

@@ -24,6 +24,7 @@ import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.Nonce;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
@@ -84,6 +85,14 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     public void multicast(final List<RegularMessage> frames) {
         for (final RegularMessage frame : frames) {
             links.multicastData(buffer, 0, sealed(FrameStreams.DATA, frame, EnvelopeCodec.EVERYBODY));
+            sentDataFrames++;
+        }
+    }
+
+    @Override
+    public void multicastPieces(final List<Piece> pieces) {
+        for (final Piece piece : pieces) {
+            links.multicastData(buffer, 0, sealed(FrameStreams.DATA, piece, EnvelopeCodec.EVERYBODY));
             sentDataFrames++;
         }
     }

@@ -59,12 +59,14 @@ class ChangedSettingsTest {
 
     @Test
     void shouldRequestMissingFramesAfterTheNewNumberOfVisits() {
-        final RetransmitRequests requests = new RetransmitRequests(5);
         final SortQueue queue = new SortQueue(0);
+        final RetransmitRequests requests = new RetransmitRequests(5, queue, new PartialFrames(queue, 0));
+        final RequestList list = new RequestList();
         requests.limit(2);
 
-        assertThat(requests.add(new int[0], queue, 1, 0)).isEmpty();
-        assertThat(requests.add(new int[0], queue, 1, TotemSettings.MISS_TIME_NS))
-                .containsExactly(1);
+        requests.add(list, 1, false, 0);
+        assertThat(list.seqs()).isEmpty();
+        requests.add(list, 1, false, TotemSettings.MISS_TIME_NS);
+        assertThat(list.seqs()).containsExactly(1);
     }
 }

@@ -9,6 +9,7 @@ import static io.totemic.totem.core.Totems.frame;
 import static io.totemic.totem.core.TrackerDriver.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.message.Piece;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class RetransmitRequestsTest {
     private static final int[] NONE = {};
 
     private final SortQueue queue = new SortQueue(0);
-    private final RetransmitRequests requests = new RetransmitRequests(MISS_COUNT);
+    private RetransmitRequests requests = requestsFor(queue);
     private long nowNs;
 
     /** A request is repeated only after the number of visits and the time have passed again. */
@@ -29,16 +30,16 @@ class RetransmitRequestsTest {
 
         for (int visit = 0; visit < 20; visit++) {
             nowNs += 40_000;
-            assertThat(requests.add(NONE, queue, 2, nowNs)).isEmpty();
+            assertThat(visit(NONE, 2)).isEmpty();
         }
         nowNs += 200_000;
-        assertThat(requests.add(NONE, queue, 2, nowNs)).containsExactly(1);
+        assertThat(visit(NONE, 2)).containsExactly(1);
         for (int visit = 0; visit < MISS_COUNT - 1; visit++) {
             nowNs += MILLISECOND;
-            assertThat(requests.add(NONE, queue, 2, nowNs)).isEmpty();
+            assertThat(visit(NONE, 2)).isEmpty();
         }
         nowNs += MILLISECOND;
-        assertThat(requests.add(NONE, queue, 2, nowNs)).containsExactly(1);
+        assertThat(visit(NONE, 2)).containsExactly(1);
     }
 
     @Test
@@ -46,13 +47,11 @@ class RetransmitRequestsTest {
         queue.put(frame(OLD, 1, 3));
         for (int visit = 0; visit < MISS_COUNT; visit++) {
             nowNs += MILLISECOND;
-            requests.add(new int[] {9, 1}, queue, 3, nowNs);
+            visit(new int[] {9, 1}, 3);
         }
 
         nowNs += MILLISECOND;
-        assertThat(requests.add(new int[] {9, 1}, queue, 3, nowNs))
-                .startsWith(9, 1)
-                .doesNotHaveDuplicates();
+        assertThat(visit(new int[] {9, 1}, 3)).startsWith(9, 1).doesNotHaveDuplicates();
     }
 
     @Test
@@ -60,7 +59,7 @@ class RetransmitRequestsTest {
         int[] asked = {900, 901};
         for (int visit = 0; visit < MISS_COUNT; visit++) {
             nowNs += MILLISECOND;
-            asked = requests.add(new int[] {900, 901}, queue, 500, nowNs);
+            asked = visit(new int[] {900, 901}, 500);
         }
 
         assertThat(asked).hasSize(30).startsWith(900, 901, 1, 2).endsWith(28);
@@ -70,11 +69,11 @@ class RetransmitRequestsTest {
     @Test
     void shouldAskForTheNextHolesAtTheVisitAtWhichTheFirstAreFilled() {
         for (int visit = 1; visit < MISS_COUNT; visit++) {
-            requests.add(NONE, queue, 500, nowNs);
+            visit(NONE, 500);
             nowNs += MILLISECOND;
         }
         for (int first = 1; first < 150; first += 30) {
-            assertThat(requests.add(NONE, queue, 500, nowNs)).hasSize(30).startsWith(first);
+            assertThat(visit(NONE, 500)).hasSize(30).startsWith(first);
             IntStream.range(first, first + 30).forEach(seq -> queue.put(frame(OLD, 1, seq)));
         }
     }
@@ -83,28 +82,29 @@ class RetransmitRequestsTest {
     @Test
     void shouldCountEachHoleByItself() {
         queue.put(frame(OLD, 1, 2));
-        requests.add(NONE, queue, 2, nowNs);
+        visit(NONE, 2);
         nowNs += MILLISECOND;
         queue.put(frame(OLD, 1, 5));
-        requests.add(NONE, queue, 5, nowNs);
+        visit(NONE, 5);
         nowNs += MILLISECOND;
         queue.put(frame(OLD, 1, 3));
 
-        assertThat(requests.add(NONE, queue, 5, nowNs)).containsExactly(1);
+        assertThat(visit(NONE, 5)).containsExactly(1);
         nowNs += MILLISECOND;
-        assertThat(requests.add(NONE, queue, 5, nowNs)).containsExactly(4);
+        assertThat(visit(NONE, 5)).containsExactly(4);
     }
 
     @Test
     void shouldAskAcrossTheWrap() {
         final SortQueue wrapping = new SortQueue(-3);
+        requests = requestsFor(wrapping);
         for (int visit = 0; visit < MISS_COUNT - 1; visit++) {
             nowNs += MILLISECOND;
-            requests.add(NONE, wrapping, 1, nowNs);
+            visit(NONE, 1);
         }
 
         nowNs += MILLISECOND;
-        assertThat(requests.add(NONE, wrapping, 1, nowNs)).containsExactly(-2, -1, 0, 1);
+        assertThat(visit(NONE, 1)).containsExactly(-2, -1, 0, 1);
     }
 
     @Test
@@ -115,17 +115,29 @@ class RetransmitRequestsTest {
 
         for (int visit = 0; visit <= MISS_COUNT; visit++) {
             nowNs += MILLISECOND;
-            assertThat(requests.add(NONE, queue, SortQueue.CAPACITY + 10, nowNs))
-                    .isEmpty();
+            assertThat(visit(NONE, SortQueue.CAPACITY + 10)).isEmpty();
         }
     }
 
     private void visitsUntilAsked(final int... expected) {
         final int[] none = IntStream.empty().toArray();
         for (int visit = 1; visit < MISS_COUNT; visit++) {
-            assertThat(requests.add(none, queue, queue.highSeq(), nowNs)).isEmpty();
+            assertThat(visit(none, queue.highSeq())).isEmpty();
             nowNs += MILLISECOND;
         }
-        assertThat(requests.add(none, queue, queue.highSeq(), nowNs)).containsExactly(expected);
+        assertThat(visit(none, queue.highSeq())).containsExactly(expected);
+    }
+
+    private static RetransmitRequests requestsFor(final SortQueue frames) {
+        return new RetransmitRequests(MISS_COUNT, frames, new PartialFrames(frames, frames.aru()));
+    }
+
+    private int[] visit(final int[] standing, final int tokenSeq) {
+        final RequestList list = new RequestList();
+        for (final int seq : standing) {
+            list.addLast(seq, Piece.ALL);
+        }
+        requests.add(list, tokenSeq, false, nowNs);
+        return list.seqs();
     }
 }

@@ -19,6 +19,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import java.util.ArrayList;
@@ -78,6 +79,11 @@ final class TrackerDriver {
         for (final int seq : seqs) {
             tracker.onFrames(List.of(frame(OLD, 3, seq)), nowNs, out);
         }
+        return steps();
+    }
+
+    List<String> receive(final Piece piece) {
+        tracker.onPiece(piece, nowNs, out);
         return steps();
     }
 
@@ -178,6 +184,19 @@ final class TrackerDriver {
             @Override
             public void reportPromptMember(final TrackerEffect.ReportPromptMember effect) {
                 words[0] = "prompt " + effect.node();
+            }
+
+            @Override
+            public void retransmitPieces(final TrackerEffect.RetransmitPieces effect) {
+                words[0] = "pieces "
+                        + effect.pieces().stream()
+                                .map(piece -> piece.part().seq() + "." + piece.index())
+                                .collect(Collectors.joining(" "));
+            }
+
+            @Override
+            public void reportCongestion(final TrackerEffect.ReportCongestion effect) {
+                words[0] = effect.isOver() ? "clear" : "congested";
             }
 
             @Override
