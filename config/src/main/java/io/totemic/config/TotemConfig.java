@@ -41,6 +41,7 @@ import java.util.Objects;
  * @param mcastPort UDP port of the lowest link
  * @param configVersion version of the file, unsigned; 0 if it has none
  * @param silenceMs {@code totemic.silence}; 0 if it is off or has no effect
+ * @param excludesSick {@code totemic.exclude_sick}
  */
 public record TotemConfig(
         int version,
@@ -69,7 +70,8 @@ public record TotemConfig(
         boolean cancelTokenHoldOnRetransmit,
         int mcastPort,
         long configVersion,
-        int silenceMs) {
+        int silenceMs,
+        boolean excludesSick) {
 
     public TotemConfig {
         Objects.requireNonNull(clusterName, "clusterName");
@@ -80,6 +82,66 @@ public record TotemConfig(
         require(consensusMs >= joinMs, "consensusMs", consensusMs);
         require(windowSizeMessages >= 1, "windowSizeMessages", windowSizeMessages);
         require(maxMessages >= 1, "maxMessages", maxMessages);
+    }
+
+    /** The settings of a file without {@code totemic.exclude_sick}. */
+    public TotemConfig(
+            final int version,
+            final String clusterName,
+            final int configuredTokenMs,
+            final int tokenCoefficientMs,
+            final int tokenMs,
+            final int tokenWarningPercent,
+            final int tokenRetransmitsBeforeLoss,
+            final int tokenRetransmitMs,
+            final int holdMs,
+            final int joinMs,
+            final int sendJoinMs,
+            final int consensusMs,
+            final int mergeMs,
+            final int failRecvConst,
+            final int seqnoUnchangedConst,
+            final int heartbeatFailuresAllowed,
+            final int maxNetworkDelayMs,
+            final int heartbeatMs,
+            final int windowSizeMessages,
+            final int maxMessages,
+            final int acceleratedWindowMessages,
+            final int missCountConst,
+            final int netmtuBytes,
+            final boolean cancelTokenHoldOnRetransmit,
+            final int mcastPort,
+            final long configVersion,
+            final int silenceMs) {
+        this(
+                version,
+                clusterName,
+                configuredTokenMs,
+                tokenCoefficientMs,
+                tokenMs,
+                tokenWarningPercent,
+                tokenRetransmitsBeforeLoss,
+                tokenRetransmitMs,
+                holdMs,
+                joinMs,
+                sendJoinMs,
+                consensusMs,
+                mergeMs,
+                failRecvConst,
+                seqnoUnchangedConst,
+                heartbeatFailuresAllowed,
+                maxNetworkDelayMs,
+                heartbeatMs,
+                windowSizeMessages,
+                maxMessages,
+                acceleratedWindowMessages,
+                missCountConst,
+                netmtuBytes,
+                cancelTokenHoldOnRetransmit,
+                mcastPort,
+                configVersion,
+                silenceMs,
+                true);
     }
 
     /** The settings of a file without a version and without {@code totemic.silence}. */
@@ -198,7 +260,8 @@ public record TotemConfig(
                 cancelTokenHoldOnRetransmit,
                 port,
                 configVersion,
-                silenceMs);
+                silenceMs,
+                excludesSick);
     }
 
     private static void require(final boolean holds, final String name, final int value) {

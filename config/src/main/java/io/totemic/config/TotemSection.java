@@ -137,6 +137,11 @@ final class TotemSection {
             totemic.problem(
                     "silence",
                     "is " + totemic.integer("silence") + " ms, must be 0 or at least " + MINIMUM_SILENCE_MS + " ms");
+        } else if (!totemic.isBad("exclude_sick")
+                && totemic.text("exclude_sick").equals("no")) {
+            totemic.problem(
+                    "exclude_sick",
+                    "is no, but totemic.silence needs to exclude sick nodes: remove one of the two keys");
         } else {
             silenceObstacle().ifPresent(why -> totemic.notice("silence", "has no effect: " + why));
         }
@@ -241,6 +246,7 @@ final class TotemSection {
                 totem.isOn("cancel_token_hold_on_retransmit"),
                 link.integer("mcastport") + (link.isSet("mcastport") ? 0 : linkNumber),
                 new BigInteger(totem.text("config_version")).longValue(),
-                silenceObstacle().isEmpty() ? totemic.integer("silence") : 0);
+                silenceObstacle().isEmpty() ? totemic.integer("silence") : 0,
+                totemic.text("exclude_sick").equals("yes"));
     }
 }

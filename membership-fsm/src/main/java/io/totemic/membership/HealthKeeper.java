@@ -57,7 +57,7 @@ final class HealthKeeper {
         this.frames = frames;
         this.probe = probe;
         this.exclusion = exclusion;
-        check = new HealthCheck(settings.self(), timers(), outline());
+        check = new HealthCheck(settings.self(), timers(), outline(), fsm.exclusions());
         survey = new Survey(settings.self(), longFrameBytes);
     }
 
@@ -88,11 +88,16 @@ final class HealthKeeper {
 
     /** Does what is due; called after each input of the actor. Returns when to call it again. */
     long advance(final long nowNs) {
-        if (!fsm.isListening() || !settings.capabilities().has(Capability.BEACONS)) {
+        if (!fsm.isListening()) {
             return Deadlines.NONE;
         }
         check.onRing(outline(), nowNs);
-        final long nextNs = check.onTime(nowNs, effects);
+        final long bansNs = fsm.exclusions().onTime(nowNs, effects);
+        if (!settings.capabilities().has(Capability.BEACONS)) {
+            effects.drainTo(this::apply);
+            return bansNs;
+        }
+        final long nextNs = Math.min(bansNs, check.onTime(nowNs, effects));
         effects.drainTo(this::apply);
         final long surveyNs = advanceSurvey(nowNs);
         log.sick(found());
@@ -103,6 +108,7 @@ final class HealthKeeper {
         final boolean isUnderstood = fsm.sharedCapabilities().ofRing().has(Capability.JOINT_GUARANTEES);
         final NodeSet peers = isUnderstood ? fsm.installedMembers().minus(settings.self()) : NodeSet.EMPTY;
         survey.onPeers(peers, nowNs);
+        survey.onPieces(fsm.sharedCapabilities().ofRing().has(Capability.BUSY_NETWORKS));
         if (fsm.stateName() != StateName.OPERATIONAL) {
             return Deadlines.NONE;
         }
@@ -126,8 +132,6 @@ final class HealthKeeper {
             exclude.culprits().forEach(log::excluded);
             exclusion.accept(NodeSet.copyOf(
                     exclude.culprits().stream().map(SickNode::node).toList()));
-        } else if (effect instanceof HealthEffect.KeepOut keepOut) {
-            fsm.onUnfit(keepOut.nodes());
         } else if (effect instanceof HealthEffect.Witnesses witnesses) {
             fsm.onWitnesses(witnesses.nodes());
         } else if (effect instanceof HealthEffect.Banned banned) {
@@ -136,11 +140,22 @@ final class HealthKeeper {
         }
     }
 
+    /** Excludes members that stall again and again, unless they are needed. */
+    void onStalling(final NodeSet nodes, final long nowNs) {
+        final NodeSet candidates = nodes.and(outline().candidates());
+        if (!candidates.isEmpty() && fsm.exclusions().excludesStalling(nowNs)) {
+            check.onSilentMember(nowNs);
+            apply(new HealthEffect.Exclude(candidates.asList().stream()
+                    .map(node -> new SickNode(node, Symptom.STALLS))
+                    .toList()));
+        }
+    }
+
     /** The nodes that the health check, the survey or the failure detector finds sick. */
     List<SickNode> sickNodes() {
         return Stream.concat(
                         found().stream(),
-                        lease.stalling().asList().stream().map(node -> new SickNode(node, Symptom.STALLS)))
+                        fsm.exclusions().stalling().asList().stream().map(node -> new SickNode(node, Symptom.STALLS)))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import io.totemic.membership.core.MembershipSettings;
 import io.totemic.membership.core.SealReport;
 import io.totemic.membership.core.StateName;
 import io.totemic.membership.health.core.HealthCheck;
+import io.totemic.membership.health.core.PulseFindings;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Deadlines;
@@ -85,12 +86,10 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
      *
      * @param silenceNs the value of {@code totemic.silence} that is in force; 0 if none is
      * @param isWaitingForDisk whether this node cannot synchronise its ring before a write has ended
-     * @param stalling the nodes that are kept out because they stall again and again
      * @param rule says which nodes have most of the votes
      */
-    public record LeaseNews(long silenceNs, boolean isWaitingForDisk, NodeSet stalling, PrimaryRule rule)
-            implements Command {
-        public static final LeaseNews NONE = new LeaseNews(0, false, NodeSet.EMPTY, PrimaryRule.QUORATE);
+    public record LeaseNews(long silenceNs, boolean isWaitingForDisk, PrimaryRule rule) implements Command {
+        public static final LeaseNews NONE = new LeaseNews(0, false, PrimaryRule.QUORATE);
     }
 
     /** From the retransmit tracker: node {@code from} sends on another ring. */
@@ -108,21 +107,24 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     /** The process of {@code node} has ended. */
     public record NodeEnded(NodeId node) implements Command {}
 
-    /** Pulses show that these members are silent or stall. */
+    /** Pulses show that these members stall again and again. */
+    public record NodesStall(NodeSet nodes) implements Command {}
+
+    /** Pulses show that these members are silent. */
     public record NodesSilent(NodeSet nodes) implements Command {}
 
     /** Pulses show that this member and another one miss each other. */
     public record LinkBroken(NodeSet end) implements Command {}
 
-    /** Pulses show that exactly these nodes are not fit to return yet. */
-    public record KeepOut(NodeSet nodes) implements Command {}
+    /** Pulses show something new about the nodes outside the ring. */
+    public record AbsentNodes(PulseFindings findings) implements Command {}
 
     /** The quorum lease has run out on this ring, or else it needs another term. */
     public record LeaseEnded(RingId ringId, boolean hasRunOut) implements Command {}
 
     /**
-     * Allows all nodes that are quarantined because they were lost too often to join again at once. Sent when a
-     * decision requires nodes that are absent.
+     * Allows the nodes that a ring can work with to join again at once. Sent when a decision requires nodes that are
+     * absent.
      */
     public record Readmit() implements Command {}
 
@@ -297,9 +299,13 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                     }
                     return step(MembershipInput.LEASE_ENDED, () -> fsm.onLeaseEnded(m.ringId(), time.nowNs(), effects));
                 })
-                .onMessage(KeepOut.class, m -> {
-                    fsm.onKeptOut(m.nodes());
-                    return this;
+                .onMessage(NodesStall.class, m -> {
+                    health.onStalling(m.nodes(), time.nowNs());
+                    return checkHealth(time.nowNs());
+                })
+                .onMessage(AbsentNodes.class, m -> {
+                    fsm.exclusions().onPulses(m.findings());
+                    return checkHealth(time.nowNs());
                 })
                 .onMessage(
                         RenewRing.class,
@@ -307,9 +313,8 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                 MembershipInput.LEASE_ENDED,
                                 () -> fsm.onRenewalAsked(m.ringId(), m.leastSeq(), time.nowNs(), effects)))
                 .onMessage(Readmit.class, m -> {
-                    log.readmitted(fsm.readmit(time.nowNs()));
-                    health.check().onReadmit(time.nowNs());
-                    return this;
+                    log.readmitted(fsm.exclusions().readmit(time.nowNs()));
+                    return checkHealth(time.nowNs());
                 })
                 .onMessage(NodeEnded.class, m -> {
                     TOTEM.info("The process of node {} has ended", m.node());

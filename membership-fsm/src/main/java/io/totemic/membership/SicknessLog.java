@@ -44,8 +44,9 @@ final class SicknessLog {
 
     void banned(final HealthEffect.Banned banned) {
         TOTEM.warn(
-                "Node {} stays out of the ring for {} ms",
+                "Node {} {}, and stays out of the ring for {} ms",
                 banned.culprit().node(),
+                banned.culprit().symptom().description(),
                 TimeUnit.NANOSECONDS.toMillis(banned.holdNs()));
     }
 }

@@ -513,7 +513,6 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 .onMessage(VerdictSeen.class, m -> this)
                 .onMessage(Readmit.class, m -> {
                     membership.tell(new MembershipActor.Readmit());
-                    votequorum.tell(new LeaseCommand.Readmit());
                     return this;
                 })
                 .onMessage(ServiceBroken.class, m -> {

@@ -130,7 +130,8 @@ public record NodeSettings(
                         nanos(totem.sendJoinMs()),
                         nanos(totem.consensusMs()),
                         nanos(totem.mergeMs()),
-                        ClaimedCapabilities.ofThisNode()),
+                        ClaimedCapabilities.ofThisNode(),
+                        totem.excludesSick()),
                 new TotemSettings(
                         self,
                         new TokenTimers(

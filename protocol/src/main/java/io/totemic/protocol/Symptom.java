@@ -12,10 +12,10 @@ public enum Symptom {
     SILENT("does not answer", "check that it runs and can be reached"),
 
     /** The node's answers take too long. */
-    LATE("answers too late", "check the delay and load of its links, or allow more time with totemic.silence or token"),
+    LATE("answers too late", "look for congestion on its links, or allow more time with totemic.silence or token"),
 
     /** Many frames to or from the node are lost. */
-    LOSSY("loses many frames", "check its cables, switch ports and network cards"),
+    LOSSY("loses many frames", "look for congestion at its switch port, then check its cables and network cards"),
 
     /** Tokens or control frames get through, but data frames do not. */
     DATA_LOST("does not exchange data frames with other nodes", "check its multicast group, MTU and firewall"),

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.membership.health.core.Exclusions;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -21,8 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks which nodes this node hears, which ones it has quarantined, and with which ring its own could merge. A
- * <em>caller</em> is a node outside the ring whose JOINs, merge detects or messages reach this node.
+ * Tracks which nodes this node hears and with which ring its own could merge, and reports lost nodes to {@link
+ * Exclusions}. A <em>caller</em> is a node outside the ring whose JOINs, merge detects or messages reach this node.
  *
  * <p>Differs from Corosync: a node that was heard while the ring was formed, but is not a member, could not join
  * because a link is missing. If it were admitted whenever it calls, the ring would break again and again. It is
@@ -53,6 +54,7 @@ final class Connectivity {
     record Partner(RingId ringId, NodeSet members) {}
 
     private final NodeId self;
+    private final Exclusions exclusions;
     private long intervalNs;
     private long consensusNs;
     private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
@@ -60,21 +62,21 @@ final class Connectivity {
     private long gatherBeganNs;
     private Partner partner;
     private NodeSet announcedHeard = NodeSet.EMPTY;
-    private NodeSet keptOut = NodeSet.EMPTY;
-    private NodeSet unfit = NodeSet.EMPTY;
 
     /** The members of the previous ring if this node has been alone since, and the sequence of that ring. */
     private NodeSet lost = NodeSet.EMPTY;
 
     private long lostRingSeq;
 
-    Connectivity(final MembershipSettings settings) {
+    Connectivity(final MembershipSettings settings, final Exclusions exclusions) {
+        this.exclusions = exclusions;
         self = settings.self();
         configure(settings);
     }
 
     /** Applies new settings, and forgets what is known of nodes that are no longer configured. */
     void configure(final MembershipSettings settings) {
+        exclusions.onSettings(settings.configured(), settings.excludesSick());
         intervalNs = settings.mergeNs();
         consensusNs = settings.consensusNs();
         for (final NodeId node : settings.configured().minus(self)) {
@@ -110,7 +112,7 @@ final class Connectivity {
     /** {@code from} has announced that it leaves. */
     void left(final NodeId from) {
         if (peers.containsKey(from)) {
-            peers.get(from).left();
+            exclusions.absenceOf(from).left();
         }
     }
 
@@ -154,11 +156,11 @@ final class Connectivity {
             final NodeId node = peer.node();
             final boolean isHeard = candidates.contains(node) && peer.hasShownSince(gatherBeganNs);
             if (members.contains(node)) {
-                peer.included(nowNs);
+                exclusions.absenceOf(node).included(nowNs);
             } else if (leavers.contains(node)) {
-                peer.left();
+                exclusions.absenceOf(node).left();
             } else if (isHeard || before.contains(node)) {
-                final long holdNs = peer.excluded(isHeard, consensusNs, nowNs);
+                final long holdNs = exclusions.absenceOf(node).excluded(isHeard, consensusNs, nowNs);
                 if (holdNs > 0) {
                     waiting.put(node, holdNs);
                 }
@@ -169,30 +171,12 @@ final class Connectivity {
 
     /** Whether calls of {@code node} are ignored: as far as known it cannot join, or it was lost too often. */
     boolean isQuarantined(final NodeId node, final long nowNs) {
-        final Peer peer = peers.get(node);
-        return peer != null && (peer.isQuarantined() || isWaiting(peer, nowNs));
-    }
-
-    void keepOut(final NodeSet nodes) {
-        keptOut = nodes;
-    }
-
-    void unfit(final NodeSet nodes) {
-        unfit = nodes;
-    }
-
-    /** The nodes that would hold up any ring, according to the health check. */
-    NodeSet unfit() {
-        return unfit;
+        return peers.containsKey(node) && exclusions.isOut(node, nowNs);
     }
 
     /** Whether {@code node} is kept out for a reason other than a missing link. */
     boolean isWaiting(final NodeId node, final long nowNs) {
-        return peers.containsKey(node) && isWaiting(peers.get(node), nowNs);
-    }
-
-    private boolean isWaiting(final Peer peer, final long nowNs) {
-        return peer.isWaiting(nowNs) || keptOut.contains(peer.node()) || unfit.contains(peer.node());
+        return peers.containsKey(node) && exclusions.isBarred(node, nowNs);
     }
 
     /**
@@ -251,18 +235,6 @@ final class Connectivity {
         return true;
     }
 
-    /** Readmits all nodes that were excluded for a time because they were lost too often, and returns them. */
-    List<NodeId> readmit(final long nowNs) {
-        final List<NodeId> readmitted = new ArrayList<>();
-        for (final Peer peer : peers.values()) {
-            if (peer.isWaiting(nowNs)) {
-                peer.readmit();
-                readmitted.add(peer.node());
-            }
-        }
-        return readmitted;
-    }
-
     /** Whether {@code node} is a member of the ring with which this ring wants to merge. */
     boolean isWanted(final NodeId node) {
         return partner != null && partner.members().contains(node);
@@ -282,7 +254,7 @@ final class Connectivity {
     boolean isInvitation(final Join join, final long nowNs) {
         return lost.contains(join.sender())
                 && RingId.isYounger(join.ringSeq(), lostRingSeq)
-                && !isWaiting(peers.get(join.sender()), nowNs)
+                && !isWaiting(join.sender(), nowNs)
                 && join.procList().minus(join.failedList()).contains(self);
     }
 
@@ -295,7 +267,8 @@ final class Connectivity {
     boolean isAsking(final long nowNs) {
         for (final Peer peer : peers.values()) {
             if (peer.isCalling(freshNs(), nowNs)
-                    || (peer.isQuarantined() && peer.hasShownSince(nowNs - ASKING_INTERVALS * intervalNs))) {
+                    || (exclusions.absenceOf(peer.node()).isQuarantined()
+                            && peer.hasShownSince(nowNs - ASKING_INTERVALS * intervalNs))) {
                 return true;
             }
         }
@@ -377,7 +350,7 @@ final class Connectivity {
                     || !peer.reportedRing().equals(isOther ? otherRing : ringId)
                     || !hearing.members().equals(isOther ? others : members)
                     || !union.minus(node).isSubsetOf(hearing.heard())
-                    || (isOther && isWaiting(peer, nowNs))) {
+                    || (isOther && isWaiting(node, nowNs))) {
                 return false;
             }
         }
@@ -436,7 +409,9 @@ final class Connectivity {
     }
 
     List<PeerStatus> status() {
-        return peers.values().stream().map(Peer::status).toList();
+        return peers.values().stream()
+                .map(peer -> peer.status(exclusions.absenceOf(peer.node())))
+                .toList();
     }
 
     private NodeSet heardNow(final long nowNs) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.membership.health.core.Exclusions;
 import io.totemic.membership.health.core.RingOutline;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
@@ -226,19 +227,14 @@ public final class MembershipFsm {
         }
     }
 
-    /** From now on, calls of these nodes are ignored because of their pulses. */
-    public void onKeptOut(final NodeSet nodes) {
-        formation.connectivity.keepOut(nodes);
+    /** The decisions on who stays out, which this protocol follows. */
+    public Exclusions exclusions() {
+        return formation.exclusions;
     }
 
     /** Whether {@code totemic.silence} is in force. */
     public void onSilenceInForce(final boolean isInForce) {
         formation.onSilenceInForce(isInForce);
-    }
-
-    /** From now on, these nodes are admitted to no ring, because they would hold it up. */
-    public void onUnfit(final NodeSet nodes) {
-        formation.connectivity.unfit(nodes);
     }
 
     /** The ring stands still, and only these nodes answer well. Empty if the health check has no opinion. */
@@ -249,7 +245,8 @@ public final class MembershipFsm {
     /** Whether the nodes that wait for this one can exclude it, as far as their builds are known. */
     public boolean canBeLeftOut() {
         final NodeSet others = formation.sets().candidates().minus(formation.self());
-        return (formation.installedMembers().isEmpty() || formation.judgesByProgress())
+        return formation.exclusions.excludesSick()
+                && (formation.installedMembers().isEmpty() || formation.judgesByProgress())
                 && others.and(formation.understanding.withoutBeacons()).isEmpty();
     }
 
@@ -274,11 +271,6 @@ public final class MembershipFsm {
                 rule,
                 formation.judgesByProgress(),
                 isWaitingForDisk || formation.isWaitingForDisk());
-    }
-
-    /** Readmits all nodes that were excluded for a time because they were lost too often, and returns them. */
-    public List<NodeId> readmit(final long nowNs) {
-        return formation.connectivity.readmit(nowNs);
     }
 
     /** The old ring is sealed; the report states what this node has received of it. */

@@ -21,6 +21,7 @@ import io.totemic.protocol.NodeSet;
  * @param mergeNs interval at which a node reports which nodes it hears while it has quarantined one or is called from
  *     outside its ring
  * @param capabilities capabilities of the node
+ * @param excludesSick whether a node that answers may be left out for being sick
  */
 public record MembershipSettings(
         NodeId self,
@@ -31,7 +32,8 @@ public record MembershipSettings(
         long sendJoinNs,
         long consensusNs,
         long mergeNs,
-        Capabilities capabilities) {
+        Capabilities capabilities,
+        boolean excludesSick) {
 
     /** Maximum pause between two identical JOINs, as a multiple of {@code join}. */
     private static final int JOIN_PAUSE_MAX = 4;
@@ -40,6 +42,30 @@ public record MembershipSettings(
         if (!configured.contains(self)) {
             throw new IllegalArgumentException("node " + self + " is not in the nodelist " + configured);
         }
+    }
+
+    /** The settings of a node that excludes sick nodes. */
+    public MembershipSettings(
+            final NodeId self,
+            final NodeSet configured,
+            final long tokenNs,
+            final long tokenRetransmitNs,
+            final long joinNs,
+            final long sendJoinNs,
+            final long consensusNs,
+            final long mergeNs,
+            final Capabilities capabilities) {
+        this(
+                self,
+                configured,
+                tokenNs,
+                tokenRetransmitNs,
+                joinNs,
+                sendJoinNs,
+                consensusNs,
+                mergeNs,
+                capabilities,
+                true);
     }
 
     /** These settings with other capabilities. */
@@ -53,7 +79,8 @@ public record MembershipSettings(
                 sendJoinNs,
                 consensusNs,
                 mergeNs,
-                newCapabilities);
+                newCapabilities,
+                excludesSick);
     }
 
     /** These settings with another nodelist. */
@@ -67,7 +94,8 @@ public record MembershipSettings(
                 sendJoinNs,
                 consensusNs,
                 mergeNs,
-                capabilities);
+                capabilities,
+                excludesSick);
     }
 
     /** These settings with another consensus timeout. */
@@ -81,7 +109,8 @@ public record MembershipSettings(
                 sendJoinNs,
                 newConsensusNs,
                 mergeNs,
-                capabilities);
+                capabilities,
+                excludesSick);
     }
 
     /**

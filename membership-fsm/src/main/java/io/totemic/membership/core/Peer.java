@@ -4,32 +4,15 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.membership.health.core.Absence;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 
-/**
- * What this node knows about its link to another node, and how often the two could not remain in one ring. A node is
- * excluded for one of two reasons: it is quarantined while it cannot join because a link is missing, and it has to wait
- * for a time if it was lost too often.
- */
+/** What this node knows about its link to another node. */
 final class Peer {
-
-    /**
-     * Number of losses after which a node can still return at once, so that clusters recover quickly from crashes and
-     * partitions.
-     */
-    static final int FREE_STRIKES = 5;
-
-    /** Maximum waiting time in ns. */
-    static final long HOLD_MAX_NS = 60_000_000_000L;
-
-    /**
-     * The losses of a node are forgotten after it has been a member for this time plus twice its last waiting time.
-     */
-    private static final long FORGIVEN_NS = 10_000_000_000L;
 
     /** The calls of a node are forgotten if it has made none for this time. */
     private static final long CALLS_FORGOTTEN_NS = 60_000_000_000L;
@@ -41,12 +24,6 @@ final class Peer {
     private long heardNs = NEVER;
     private MergeDetect received;
     private long reportedNs = NEVER;
-    private boolean isQuarantined;
-    private int strikes;
-    private long memberNs = NEVER;
-    private long strikeNs = NEVER;
-    private long holdNs;
-    private boolean isReadmitted;
     private long ignoredFrames;
     private long callingNs;
     private long calledNs = NEVER;
@@ -97,60 +74,6 @@ final class Peer {
     }
 
     /**
-     * This peer was a candidate but did not become a member.
-     *
-     * @param isHeard whether it was heard but could not join
-     * @return how long it has to wait, in ns; 0 if it can join again at once
-     */
-    long excluded(final boolean isHeard, final long consensusNs, final long nowNs) {
-        if (memberNs != NEVER && nowNs - memberNs > FORGIVEN_NS + 2 * holdNs) {
-            strikes = 0;
-        }
-        memberNs = NEVER;
-        strikes++;
-        strikeNs = nowNs;
-        isReadmitted = false;
-        holdNs = 0;
-        if (strikes > FREE_STRIKES) {
-            holdNs = consensusNs;
-            for (int i = FREE_STRIKES + 1; i < strikes && holdNs < HOLD_MAX_NS; i++) {
-                holdNs *= 2;
-            }
-            holdNs = Math.min(holdNs, HOLD_MAX_NS);
-        }
-        // After the waiting time the rings merge only if both sides want it, because the other side may still be
-        // waiting.
-        isQuarantined |= isHeard || holdNs > 0;
-        return holdNs;
-    }
-
-    /** This peer is a member of the ring that was installed. */
-    void included(final long nowNs) {
-        isQuarantined = false;
-        memberNs = memberNs == NEVER ? nowNs : memberNs;
-    }
-
-    /** This peer announced that it leaves, so its next call is that of a new run. */
-    void left() {
-        isQuarantined = false;
-    }
-
-    /** Whether this peer cannot join the ring, as far as known. */
-    boolean isQuarantined() {
-        return isQuarantined;
-    }
-
-    /** Whether this peer must still wait because it was lost too often. */
-    boolean isWaiting(final long nowNs) {
-        return !isReadmitted && strikeNs != NEVER && nowNs - strikeNs < holdNs;
-    }
-
-    /** Ends the waiting time. */
-    void readmit() {
-        isReadmitted = true;
-    }
-
-    /**
      * Records a call of this peer from outside the ring, and returns for how long it has been calling. A pause of
      * {@code pauseNs} or more counts as only {@code intervalNs}, but does not begin the count anew: a peer that is
      * heard only through its messages may always have such pauses.
@@ -191,7 +114,7 @@ final class Peer {
         ignoredFrames++;
     }
 
-    PeerStatus status() {
-        return new PeerStatus(node, isQuarantined, strikes, holdNs, ignoredFrames);
+    PeerStatus status(final Absence absence) {
+        return new PeerStatus(node, absence.isQuarantined(), absence.strikes(), absence.holdNs(), ignoredFrames);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.membership.health.core.Exclusions;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
@@ -32,6 +33,7 @@ final class RingFormation {
     private NodeSet listed;
     final Deadlines<MembershipDeadline> deadlines = new Deadlines<>(MembershipDeadline.class);
     private final JoinSender joins;
+    final Exclusions exclusions;
     final Connectivity connectivity;
     private final Callers callers;
     final NodelistExchange nodelists;
@@ -58,7 +60,8 @@ final class RingFormation {
         this.settings = settings;
         listed = settings.configured();
         joins = new JoinSender(settings, deadlines, random);
-        connectivity = new Connectivity(settings);
+        exclusions = new Exclusions(settings.self());
+        connectivity = new Connectivity(settings, exclusions);
         callers = new Callers(this, connectivity, deadlines);
         nodelists = new NodelistExchange(settings);
         understanding = new PeerCapabilities(settings.capabilities());
@@ -288,7 +291,7 @@ final class RingFormation {
             settleDisagreement(join);
         }
         // Nodes that know nothing of a sick node would bring it along.
-        exclude(connectivity.unfit().and(sets.procList()).minus(installedMembers));
+        exclude(exclusions.unfit().and(sets.procList()).minus(installedMembers));
     }
 
     /**

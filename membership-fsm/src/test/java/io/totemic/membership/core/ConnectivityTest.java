@@ -12,6 +12,8 @@ import static io.totemic.membership.core.FsmDriver.none;
 import static io.totemic.membership.core.FsmDriver.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.membership.health.core.Absence;
+import io.totemic.membership.health.core.Exclusions;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Hearing;
@@ -27,7 +29,8 @@ class ConnectivityTest {
     private static final NodeSet OURS = nodes(1, 2);
     private static final RingId OUR_RING = ring(1, 8);
 
-    private final Connectivity connectivity = new Connectivity(FsmDriver.settings(node(1), 0));
+    private final Exclusions exclusions = new Exclusions(node(1));
+    private final Connectivity connectivity = new Connectivity(FsmDriver.settings(node(1), 0), exclusions);
     private long nowNs = 1_000_000_000L;
 
     @Test
@@ -176,14 +179,14 @@ class ConnectivityTest {
 
     @Test
     void shouldNotLetAnybodyWaitWhoIsNeeded() {
-        for (int i = 0; i <= Peer.FREE_STRIKES; i++) {
+        for (int i = 0; i <= Absence.FREE_STRIKES; i++) {
             lose3();
         }
         assertThat(isWantedAt(nowNs)).isFalse();
 
-        assertThat(connectivity.readmit(nowNs)).containsExactly(node(3));
+        assertThat(exclusions.readmit(nowNs)).containsExactly(node(3));
         assertThat(isWantedAt(nowNs)).isTrue();
-        assertThat(connectivity.readmit(nowNs)).isEmpty();
+        assertThat(exclusions.readmit(nowNs)).isEmpty();
 
         lose3();
         assertThat(isWantedAt(nowNs)).as("it counts from the next loss on").isFalse();
@@ -191,21 +194,21 @@ class ConnectivityTest {
 
     @Test
     void shouldQuarantineLongerEachTimeAndForgiveAtLast() {
-        for (int i = 0; i < Peer.FREE_STRIKES; i++) {
+        for (int i = 0; i < Absence.FREE_STRIKES; i++) {
             lose3();
             assertThat(connectivity.isQuarantined(node(3), nowNs))
                     .as("lost %d times", i + 1)
                     .isFalse();
         }
-        for (long holdNs = CONSENSUS_NS; holdNs < 2 * Peer.HOLD_MAX_NS; holdNs *= 2) {
+        for (long holdNs = CONSENSUS_NS; holdNs < 2 * Absence.HOLD_MAX_NS; holdNs *= 2) {
             lose3();
-            final long expectedNs = Math.min(holdNs, Peer.HOLD_MAX_NS);
+            final long expectedNs = Math.min(holdNs, Absence.HOLD_MAX_NS);
             final long againNs = nowNs + expectedNs;
             assertThat(isWantedAt(againNs - 1)).isFalse();
             assertThat(isWantedAt(againNs)).isTrue();
         }
         connectivity.installed(nodes(1, 2, 3), OURS, nodes(1, 2, 3), none(), nowNs);
-        nowNs += 3 * Peer.HOLD_MAX_NS;
+        nowNs += 3 * Absence.HOLD_MAX_NS;
         lose3();
         assertThat(connectivity.isQuarantined(node(3), nowNs)).isFalse();
     }

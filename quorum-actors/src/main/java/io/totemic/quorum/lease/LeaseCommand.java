@@ -19,9 +19,6 @@ public sealed interface LeaseCommand extends ProtocolMessage {
      */
     record SettingsChanged(LeaseSettings settings, Optional<BarrierCommand> announcement) implements LeaseCommand {}
 
-    /** Absent nodes are needed, even if they stall. */
-    record Readmit() implements LeaseCommand {}
-
     /** The longest promise is on disk. */
     record Stored() implements LeaseCommand {}
 }

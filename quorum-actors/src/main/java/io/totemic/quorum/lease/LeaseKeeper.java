@@ -98,8 +98,6 @@ public final class LeaseKeeper {
         if (command instanceof LeaseCommand.SettingsChanged changed) {
             announcement = changed.announcement().or(() -> announcement);
             lease.onSettings(changed.settings(), time.nowNs());
-        } else if (command instanceof LeaseCommand.Readmit) {
-            detector.onReadmit(time.nowNs());
         } else {
             lease.onStored();
         }
@@ -221,7 +219,6 @@ public final class LeaseKeeper {
         final MembershipActor.LeaseNews news = new MembershipActor.LeaseNews(
                 lease.toleratedSilenceNs(),
                 lease.isWaitingForDisk(),
-                detector.banned(),
                 term.value().basis().rule());
         if (!news.equals(told)) {
             environment.membership().tell(news);
@@ -256,14 +253,13 @@ public final class LeaseKeeper {
             environment
                     .membership()
                     .tell(
-                            exclude.cause() == SilenceEffect.Cause.BROKEN_LINK
-                                    ? new MembershipActor.LinkBroken(exclude.nodes())
-                                    : new MembershipActor.NodesSilent(exclude.nodes()));
-        } else if (effect instanceof SilenceEffect.KeepOut keepOut) {
-            environment.membership().tell(new MembershipActor.KeepOut(keepOut.nodes()));
-        } else if (effect instanceof SilenceEffect.Banned banned) {
-            log.banned(banned);
-            environment.probe().quarantined(banned.node(), banned.holdNs());
+                            switch (exclude.cause()) {
+                                case SILENT -> new MembershipActor.NodesSilent(exclude.nodes());
+                                case BROKEN_LINK -> new MembershipActor.LinkBroken(exclude.nodes());
+                                case STALLING -> new MembershipActor.NodesStall(exclude.nodes());
+                            });
+        } else if (effect instanceof SilenceEffect.Absent absent) {
+            environment.membership().tell(new MembershipActor.AbsentNodes(absent.findings()));
         }
     }
 

@@ -66,23 +66,17 @@ final class LeaseLog {
     }
 
     void excluded(final SilenceEffect.Exclude exclude, final long silenceNs) {
-        final String cause =
-                switch (exclude.cause()) {
-                    case SILENT -> "it does not answer";
-                    case BROKEN_LINK -> "it and another member do not reach each other";
-                    case STALLING -> "it stalls again and again";
-                };
+        if (exclude.cause() == SilenceEffect.Cause.STALLING) {
+            // Such a node may be needed, so the membership protocol logs it if it excludes the node.
+            return;
+        }
+        final String cause = exclude.cause() == SilenceEffect.Cause.SILENT
+                ? "it does not answer"
+                : "it and another member do not reach each other";
         for (final NodeId node : exclude.nodes().minus(loggedExclusions)) {
             QUORUM.warn("Node {} is excluded: {} (totemic.silence is {} ms)", node, cause, millis(silenceNs));
         }
         loggedExclusions = loggedExclusions.plus(exclude.nodes());
-    }
-
-    void banned(final SilenceEffect.Banned banned) {
-        QUORUM.warn(
-                "Node {} stalls again and again, and stays out of the ring for {} ms",
-                banned.node(),
-                millis(banned.holdNs()));
     }
 
     private static long millis(final long ns) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership.health.core;
 
+import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Keeps nodes out for a time if beacons cannot show whether they have recovered. The first ban of a node lasts ten
+ * Keeps nodes out for a time if only another attempt can show that they have recovered. The first ban lasts ten
  * deadlines, but at least 10 s, and each further one twice as long, up to 160 s.
  */
 final class Bans {
@@ -48,6 +49,22 @@ final class Bans {
      */
     void prolong(final long stalledNs, final long nowNs) {
         bans.replaceAll((node, ban) -> nowNs < ban.untilNs ? ban.until(ban.untilNs + stalledNs) : ban);
+    }
+
+    /** Continues a ban that has just ended, because the fault is still there. Returns for how long. */
+    long renew(final NodeId node, final long nowNs) {
+        final Ban last = bans.get(node);
+        bans.put(node, new Ban(last.symptom, last.lengthNs, nowNs, nowNs + SHORTEST_NS));
+        return SHORTEST_NS;
+    }
+
+    /** When the next ban ends; {@code Deadlines.NONE} if none is in force. */
+    long nextEndNs(final long nowNs) {
+        return bans.values().stream()
+                .mapToLong(Ban::untilNs)
+                .filter(endNs -> endNs > nowNs)
+                .min()
+                .orElse(Deadlines.NONE);
     }
 
     /** Ends the bans of these nodes. A later ban is still longer. */

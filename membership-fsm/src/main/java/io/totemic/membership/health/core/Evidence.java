@@ -147,6 +147,23 @@ record Evidence(
                 && suspects.equals(NodeSet.copyOf(causeOfMissingData().keySet()));
     }
 
+    /** The candidates from outside that keep the members from agreeing on the next ring. */
+    SortedMap<NodeId, Symptom> unreadyStrangers() {
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
+        for (final NodeId stranger : ring.unready()) {
+            // A minority gives up only a node that is evidently up, and so has chosen not to join.
+            if (ring.isMajority(ring.members()) || reports.containsKey(stranger)) {
+                found.put(stranger, Symptom.DOES_NOT_JOIN);
+            }
+        }
+        return found;
+    }
+
+    /** Whether no witness finds fault with this node. */
+    boolean isUnseen(final NodeId node) {
+        return accusersOf(node).isEmpty();
+    }
+
     /** With no majority to ask, the nodes with which this node cannot form a ring. */
     SortedMap<NodeId, Symptom> lastResort() {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>(own());

@@ -17,19 +17,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds the node that holds up the ring, has it excluded, and keeps it out until it is fit again. A mistake here costs
- * a change of the ring, never safety.
+ * Finds the nodes that hold up the ring, and tells {@link Exclusions} of them until they are fit again.
  *
  * <pre>
- * state        while                                       beacons ask for   excludes
- * QUIET        none of the following holds                 no beacons        nobody
- * ANSWERING    a witness asks                              nothing           as a witness does
- * WITNESSING   a node that guards or examines asks, or     answers           a sick member that does harm: it ends
- *              a member has just fallen silent                               rings, delays messages, or keeps a
- *                                                                            healthy node out
- * GUARDING     this node is sick, or keeps out a sick one  witnesses         as a witness does
- * EXAMINING    the ring has made no progress for a third   witnesses         every sick candidate, or else the best
- *              of the deadline                                               guess
+ * state        while                                                             beacons ask for
+ * QUIET        none of the following holds                                       no beacons
+ * ANSWERING    a witness asks                                                    nothing
+ * WITNESSING   a node that guards or examines asks, or a member has just fallen  answers
+ *              silent
+ * GUARDING     this node is sick, or knows a sick one outside the ring           witnesses
+ * EXAMINING    the ring has made no progress for a third of the deadline         witnesses
  * </pre>
  *
  * <p>{@link PeerHealth} has the deadlines for each peer, and {@link Evidence} the rules of who is to blame. Each input
@@ -47,15 +44,12 @@ public final class HealthCheck {
         EXAMINING
     }
 
-    /** For how long a late node is tolerated once the ring has needed it. */
-    private static final long NEEDED_NS = 60_000_000_000L;
-
     private static final long INTERVAL_MIN_NS = 10_000_000L;
 
     private final NodeId self;
     private final TreeMap<NodeId, PeerHealth> peers = new TreeMap<>();
     private final OwnHealth own = new OwnHealth();
-    private final Bans bans = new Bans();
+    private final Exclusions exclusions;
     private final Probations probations = new Probations();
     private HealthTimers timers;
     private RingOutline ring;
@@ -67,26 +61,28 @@ public final class HealthCheck {
     private int beaconsSent;
     private NodeSet suspected = NodeSet.EMPTY;
     private long suspectedSinceNs;
-    private SortedMap<NodeId, Symptom> keptOut = new TreeMap<>();
     private NodeSet witnesses = NodeSet.EMPTY;
 
     /** The peers whose last beacon is older than the end of the last stall. */
     private NodeSet outdated = NodeSet.EMPTY;
 
-    private NodeSet needed = NodeSet.EMPTY;
-    private long neededUntilNs = PeerHealth.NEVER_NS;
     private List<SickNode> sickNodes = List.of();
 
     /** The health check of a node that starts. */
-    public HealthCheck(final NodeId self, final HealthTimers timers, final RingOutline ring) {
+    public HealthCheck(
+            final NodeId self, final HealthTimers timers, final RingOutline ring, final Exclusions exclusions) {
         this.self = self;
+        this.exclusions = exclusions;
         this.timers = timers;
         this.ring = ring;
+        exclusions.onTimers(timers);
+        exclusions.onRing(ring, 0, 0);
     }
 
     /** The timeouts have changed. */
     public void onTimers(final HealthTimers changed) {
         timers = changed;
+        exclusions.onTimers(changed);
     }
 
     /** The membership protocol has made a step. */
@@ -95,10 +91,8 @@ public final class HealthCheck {
             own.onOtherMembers();
             final NodeSet joined = next.members().minus(ring.members());
             probations.end(joined::contains);
-            bans.lift(joined::contains, nowNs);
-            // With other nodes back, the ring may do without those that it needed.
-            needed = joined.isSubsetOf(needed) ? needed : NodeSet.EMPTY;
         }
+        exclusions.onRing(next, stalledNs(nowNs), nowNs);
         ring = next;
         own.onDisk(next.isWaitingForDisk(), nowNs);
     }
@@ -142,17 +136,6 @@ public final class HealthCheck {
         }
     }
 
-    /** Absent nodes are needed. Those that are only late or banned may return; the others would stop the ring. */
-    public void onReadmit(final long nowNs) {
-        // A member that is just being excluded is not meant: the caller has not yet tried to do without it.
-        bans.lift(node -> !ring.members().contains(node), nowNs);
-        final NodeSet absent = NodeSet.copyOf(keptOut.keySet()).minus(ring.members());
-        if (!absent.isEmpty()) {
-            needed = needed.plus(absent);
-            neededUntilNs = nowNs + NEEDED_NS;
-        }
-    }
-
     /** A beacon has arrived. */
     public void onBeacon(final Beacon beacon, final long nowNs) {
         if (ring.peers().contains(beacon.sender())) {
@@ -176,7 +159,7 @@ public final class HealthCheck {
                 state = next;
                 suspected = NodeSet.EMPTY;
                 sickNodes = List.of();
-                keepOut(new TreeMap<>(), out);
+                exclusions.onUnfit(new TreeMap<>(), NodeSet.EMPTY, nowNs);
                 nameWitnesses(NodeSet.EMPTY, out);
             }
             return Math.min(examinationNs(), mayAsk() ? own.diskDeadlineNs(timers) : Deadlines.NONE);
@@ -196,7 +179,7 @@ public final class HealthCheck {
             }
             beaconNs = nowNs + intervalNs(nowNs);
             if (state == State.EXAMINING) {
-                bans.prolong(beaconNs - nowNs, nowNs);
+                exclusions.onStandstill(beaconNs - nowNs, nowNs);
             }
             peers.keySet().removeIf(node -> !ring.peers().contains(node));
             ring.peers().forEach(node -> peer(node, nowNs));
@@ -218,7 +201,7 @@ public final class HealthCheck {
             return State.EXAMINING;
         }
         if (!probations.isEmpty()
-                || !bans.inForce(nowNs).isEmpty()
+                || !exclusions.banned(nowNs).isEmpty()
                 || (mayAsk() && own.symptom(timers, nowNs).isPresent())) {
             return State.GUARDING;
         }
@@ -245,24 +228,27 @@ public final class HealthCheck {
         final Evidence evidence = collect(nowNs);
         send(evidence, nowNs, out);
         if (evidence.isHealthyNodeOutside()) {
-            needed = NodeSet.EMPTY;
+            exclusions.onHealthyNodeOutside();
         }
         final SortedMap<NodeId, Symptom> clear = evidence.ofMajority();
         clear.putAll(evidence.confessed());
         final SortedMap<NodeId, Symptom> culprits = culprits(evidence, clear, nowNs);
         if (!culprits.isEmpty()) {
             out.add(new HealthEffect.Exclude(listOf(culprits)));
-            culprits.forEach((node, symptom) -> banIfUnseen(new SickNode(node, symptom), evidence, nowNs, out));
+            culprits.forEach((node, symptom) ->
+                    exclusions.onExcluded(new SickNode(node, symptom), evidence.isUnseen(node), nowNs, out));
         }
-        keepOut(unfit(evidence, clear, NodeSet.copyOf(culprits.keySet()), nowNs), out);
-        sickNodes = listOf(toName(evidence, clear, nowNs));
-        final boolean isOverdue = state == State.EXAMINING && nowNs - stalledSinceNs >= timers.deadlineNs();
+        final SortedMap<NodeId, Symptom> unfit = unfit(evidence, clear, nowNs);
+        exclusions.onUnfit(unfit, NodeSet.copyOf(culprits.keySet()), nowNs);
+        sickNodes = listOf(toName(evidence, clear, unfit, nowNs));
+        final boolean isOverdue =
+                exclusions.excludesSick() && state == State.EXAMINING && nowNs - stalledSinceNs >= timers.deadlineNs();
         nameWitnesses(isOverdue ? evidence.witnesses() : NodeSet.EMPTY, out);
     }
 
-    /** The nodes outside the ring, and those that are just being excluded, that would hold it up again. */
+    /** The nodes that would hold up a ring. */
     private SortedMap<NodeId, Symptom> unfit(
-            final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final NodeSet excluded, final long nowNs) {
+            final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final long nowNs) {
         final TreeMap<NodeId, Symptom> unfit = new TreeMap<>(evidence.ofRing());
         if (!ring.isMajority(ring.members())) {
             // A minority needs every node that answers at all.
@@ -274,24 +260,21 @@ public final class HealthCheck {
                 unfit.put(node, symptom);
             }
         });
-        unfit.putAll(bans.inForce(nowNs));
+        unfit.putAll(exclusions.banned(nowNs));
         evidence.confessions().forEach((node, symptom) -> {
             if (symptom == Symptom.RING_NOT_STORED) {
                 unfit.put(node, symptom);
             }
         });
-        final NodeSet staying =
-                ring.members().and(ring.candidates()).minus(excluded).plus(self);
-        unfit.entrySet()
-                .removeIf(each -> staying.contains(each.getKey())
-                        || each.getValue() == Symptom.SILENT
-                        || isNeeded(each.getKey(), each.getValue(), nowNs));
         return unfit;
     }
 
     /** Whom to name to the operator. */
     private SortedMap<NodeId, Symptom> toName(
-            final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final long nowNs) {
+            final Evidence evidence,
+            final SortedMap<NodeId, Symptom> clear,
+            final SortedMap<NodeId, Symptom> unfit,
+            final long nowNs) {
         final Optional<Symptom> accusation = accusationOfSelf(nowNs);
         final TreeMap<NodeId, Symptom> sick = new TreeMap<>();
         if (accusation.isPresent()) {
@@ -302,7 +285,7 @@ public final class HealthCheck {
             sick.putAll(evidence.ownFaults());
             if (ring.isMajority(ring.members()) || evidence.reports().size() == 1) {
                 // A minority that has a witness would only be guessing which end of a path is at fault.
-                sick.putAll(keptOut);
+                exclusions.unfit().forEach(node -> sick.put(node, unfit.get(node)));
             }
         }
         sick.values().removeIf(symptom -> symptom == Symptom.SILENT);
@@ -311,31 +294,20 @@ public final class HealthCheck {
 
     private SortedMap<NodeId, Symptom> culprits(
             final Evidence evidence, final SortedMap<NodeId, Symptom> clear, final long nowNs) {
-        final TreeMap<NodeId, Symptom> culprits = new TreeMap<>();
-        if (mayAsk()) {
-            culprits.putAll(amongCandidates(clear, nowNs));
-        }
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>(clear);
         // Others may miss a node because they lack a link to it. That alone is no reason to give up a member.
-        culprits.entrySet()
-                .removeIf(each -> each.getValue() == Symptom.SILENT
-                        && (state != State.EXAMINING || !evidence.own().containsKey(each.getKey())));
+        found.entrySet()
+                .removeIf(each -> !mayAsk()
+                        || (each.getValue() == Symptom.SILENT && !evidence.own().containsKey(each.getKey())));
         if (state != State.EXAMINING) {
             // The ring may have moved on just because the disk has finished its write.
-            culprits.entrySet()
+            found.entrySet()
                     .removeIf(each -> each.getValue() == Symptom.RING_NOT_STORED && outdated.contains(each.getKey()));
         }
-        // A steady flow of late messages keeps the aru moving, and yet delays every delivery.
-        final boolean isHeldUp = state == State.EXAMINING || own.hasMissedDataLately(timers, nowNs);
-        if (!isHeldUp && ring.isMajority(ring.members()) && !evidence.isHealthyNodeOutside()) {
-            // A sick member that does no harm to a serving ring may stay.
-            culprits.values().removeIf(symptom -> symptom != Symptom.ENDS_RINGS);
-        }
-        if (!ring.isMajority(ring.members().and(ring.candidates()).minus(NodeSet.copyOf(culprits.keySet())))) {
-            // Rings that keep ending are better than a ring without a majority.
-            culprits.values().removeIf(symptom -> symptom == Symptom.ENDS_RINGS);
-        }
+        final Exclusions.Harm harm = harm(evidence, nowNs);
+        final SortedMap<NodeId, Symptom> culprits = exclusions.toExclude(found, harm, nowNs);
         final SortedMap<NodeId, Symptom> guess =
-                state == State.EXAMINING && culprits.isEmpty() ? bestGuess(evidence, nowNs) : new TreeMap<>();
+                state == State.EXAMINING && culprits.isEmpty() ? bestGuess(evidence, harm, nowNs) : new TreeMap<>();
         if (!NodeSet.copyOf(guess.keySet()).equals(suspected)) {
             suspected = NodeSet.copyOf(guess.keySet());
             suspectedSinceNs = nowNs;
@@ -348,47 +320,36 @@ public final class HealthCheck {
         return culprits;
     }
 
-    /** Whom to blame if no majority blames anybody. The longer the ring has stood still, the less proof is needed. */
-    private SortedMap<NodeId, Symptom> bestGuess(final Evidence evidence, final long nowNs) {
-        final SortedMap<NodeId, Symptom> guess = amongCandidates(evidence.suspected(), nowNs);
-        if (guess.isEmpty() && nowNs - stalledSinceNs >= timers.deadlineNs()) {
-            for (final NodeId stranger : ring.unready()) {
-                // A minority gives up only a node that is evidently up, and so has chosen not to join.
-                if (ring.isMajority(ring.members()) || evidence.reports().containsKey(stranger)) {
-                    guess.put(stranger, Symptom.DOES_NOT_JOIN);
-                }
-            }
+    private Exclusions.Harm harm(final Evidence evidence, final long nowNs) {
+        if (state == State.EXAMINING) {
+            return stalledNs(nowNs) >= timers.patienceNs() ? Exclusions.Harm.STOPPED : Exclusions.Harm.STALLED;
         }
-        return guess.isEmpty() && nowNs - stalledSinceNs >= timers.lastResortNs()
-                ? amongCandidates(evidence.lastResort(), nowNs)
+        // A steady flow of late messages keeps the aru moving, and yet delays every delivery.
+        return own.hasMissedDataLately(timers, nowNs)
+                        || !ring.isMajority(ring.members())
+                        || evidence.isHealthyNodeOutside()
+                ? Exclusions.Harm.DISTURBED
+                : Exclusions.Harm.NONE;
+    }
+
+    private long stalledNs(final long nowNs) {
+        return stalledSinceNs == Deadlines.NONE ? 0 : nowNs - stalledSinceNs;
+    }
+
+    /** Whom to blame if no majority blames anybody. The longer the ring has stood still, the less proof is needed. */
+    private SortedMap<NodeId, Symptom> bestGuess(
+            final Evidence evidence, final Exclusions.Harm harm, final long nowNs) {
+        SortedMap<NodeId, Symptom> guess = exclusions.toExclude(evidence.suspected(), harm, nowNs);
+        if (guess.isEmpty() && stalledNs(nowNs) >= timers.deadlineNs()) {
+            guess = exclusions.toExclude(evidence.unreadyStrangers(), harm, nowNs);
+        }
+        return guess.isEmpty() && stalledNs(nowNs) >= timers.lastResortNs()
+                ? exclusions.toExclude(evidence.lastResort(), harm, nowNs)
                 : guess;
     }
 
-    private SortedMap<NodeId, Symptom> amongCandidates(final SortedMap<NodeId, Symptom> found, final long nowNs) {
-        final TreeMap<NodeId, Symptom> among = new TreeMap<>(found);
-        among.entrySet()
-                .removeIf(each -> each.getKey().equals(self)
-                        || !ring.candidates().contains(each.getKey())
-                        || isNeeded(each.getKey(), each.getValue(), nowNs));
-        return among;
-    }
-
-    private boolean isNeeded(final NodeId node, final Symptom symptom, final long nowNs) {
-        return Evidence.isTolerable(symptom) && needed.contains(node) && nowNs < neededUntilNs;
-    }
-
-    /** Bans a culprit whose streams all work, since its beacons would let it return at once. */
-    private void banIfUnseen(
-            final SickNode culprit, final Evidence evidence, final long nowNs, final Effects<HealthEffect> out) {
-        final boolean isUnseen =
-                evidence.reports().values().stream().noneMatch(each -> each.containsKey(culprit.node()));
-        if (isUnseen && (culprit.symptom() == Symptom.DATA_LOST || culprit.symptom() == Symptom.ENDS_RINGS)) {
-            out.add(new HealthEffect.Banned(culprit, bans.ban(culprit, timers, nowNs)));
-        }
-    }
-
     private Evidence collect(final long nowNs) {
-        final TreeMap<NodeId, Symptom> found = new TreeMap<>(bans.inForce(nowNs));
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>(exclusions.banned(nowNs));
         final TreeMap<NodeId, SortedMap<NodeId, Symptom>> reports = new TreeMap<>();
         final TreeMap<NodeId, Symptom> confessions = new TreeMap<>();
         probations.end(node -> !peers.containsKey(node));
@@ -477,13 +438,6 @@ public final class HealthCheck {
             case WITNESSING -> Beacon.Request.ANSWER;
             case GUARDING, EXAMINING -> Beacon.Request.WITNESS;
         };
-    }
-
-    private void keepOut(final SortedMap<NodeId, Symptom> unfit, final Effects<HealthEffect> out) {
-        if (!unfit.keySet().equals(keptOut.keySet())) {
-            out.add(new HealthEffect.KeepOut(NodeSet.copyOf(unfit.keySet())));
-        }
-        keptOut = unfit;
     }
 
     private void nameWitnesses(final NodeSet nodes, final Effects<HealthEffect> out) {

@@ -9,7 +9,7 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.message.Beacon;
 import java.util.List;
 
-/** What {@link HealthCheck} asks for. */
+/** What {@link HealthCheck} and {@link Exclusions} ask for. */
 public sealed interface HealthEffect {
 
     /** Send a beacon to these nodes. */
@@ -17,9 +17,6 @@ public sealed interface HealthEffect {
 
     /** Form a ring without these candidates. */
     record Exclude(List<SickNode> culprits) implements HealthEffect {}
-
-    /** Admit none of these nodes to a ring. Replaces the previous set. */
-    record KeepOut(NodeSet nodes) implements HealthEffect {}
 
     /**
      * The ring has stood still for a deadline, and only these nodes answer this one in time on all streams. Replaces

@@ -42,7 +42,8 @@ public final class Survey {
     private static final int DISTANCE_MAX_MS = 0xFFFF;
 
     private final NodeId self;
-    private final int paddingBytes;
+    private final int longFrameBytes;
+    private int paddingBytes;
     private final TreeMap<NodeId, TriedPeer> peers = new TreeMap<>();
     private final Blame blame = new Blame();
     private NodeSet surveyed = NodeSet.EMPTY;
@@ -55,7 +56,14 @@ public final class Survey {
     /** {@code longFrameBytes} is the length of the longest data frame that this node sends. */
     public Survey(final NodeId self, final int longFrameBytes) {
         this.self = self;
-        paddingBytes = longFrameBytes - FrameLayout.TRIAL_HEADER_LENGTH;
+        this.longFrameBytes = longFrameBytes;
+        onPieces(false);
+    }
+
+    /** Sets whether the ring can repeat frames in pieces. It then needs only paths that pass a piece, not a burst. */
+    public void onPieces(final boolean hasPieces) {
+        paddingBytes = (hasPieces ? Math.min(longFrameBytes, FrameLayout.PIECE_MAX_LENGTH) : longFrameBytes)
+                - FrameLayout.TRIAL_HEADER_LENGTH;
     }
 
     /** These are the other members of the ring; none if a member does not understand trials. */

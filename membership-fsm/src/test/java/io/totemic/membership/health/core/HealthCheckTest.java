@@ -37,10 +37,10 @@ class HealthCheckTest {
 
     private final TreeMap<NodeId, HealthCheck> checks = new TreeMap<>();
     private final TreeMap<Long, List<Arrival>> network = new TreeMap<>();
+    private final TreeMap<NodeId, Exclusions> exclusions = new TreeMap<>();
     private final TreeSet<String> verdicts = new TreeSet<>();
     private NodeSet members = ALL;
     private NodeSet strangers = NodeSet.EMPTY;
-    private NodeSet keptOutByOne = NodeSet.EMPTY;
     private PrimaryRule rule = PrimaryRule.QUORATE;
     private String faults = "";
     private long nowMs;
@@ -130,9 +130,9 @@ class HealthCheckTest {
                 .allMatch(check -> check.sickNodes().equals(List.of(new SickNode(NodeId.of(5), Symptom.DATA_LOST))));
         faults = "-";
         run(800);
-        assertThat(keptOutByOne).isEqualTo(nodes("5"));
+        assertThat(keptOutByOne()).isEqualTo(nodes("5"));
         run(3000);
-        assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
+        assertThat(keptOutByOne()).isEqualTo(NodeSet.EMPTY);
         run(3000);
         assertThat(checks.values()).allMatch(check -> check.state() == HealthCheck.State.QUIET);
     }
@@ -145,12 +145,12 @@ class HealthCheckTest {
         members = nodes("1234");
         checks.values().forEach(HealthCheck::onProgress);
         run(500);
-        assertThat(keptOutByOne).isEqualTo(nodes("5"));
+        assertThat(keptOutByOne()).isEqualTo(nodes("5"));
 
-        checks.values().forEach(check -> check.onReadmit(nowMs * MS));
+        exclusions.values().forEach(each -> each.readmit(nowMs * MS));
         run(500);
 
-        assertThat(keptOutByOne).isEqualTo(nodes(keptOut));
+        assertThat(keptOutByOne()).isEqualTo(nodes(keptOut));
     }
 
     @Test
@@ -197,10 +197,10 @@ class HealthCheckTest {
         faults = "1234>5:DATA:half";
         run(3000);
 
-        checks.values().forEach(check -> check.onReadmit(nowMs * MS));
+        exclusions.values().forEach(each -> each.readmit(nowMs * MS));
         run(500);
 
-        assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
+        assertThat(keptOutByOne()).isEqualTo(NodeSet.EMPTY);
     }
 
     @Test
@@ -211,7 +211,7 @@ class HealthCheckTest {
 
         run(3000);
 
-        assertThat(keptOutByOne).isEqualTo(NodeSet.EMPTY);
+        assertThat(keptOutByOne()).isEqualTo(NodeSet.EMPTY);
     }
 
     @ParameterizedTest
@@ -265,13 +265,17 @@ class HealthCheckTest {
         assertThat(String.join(", ", verdicts)).isEqualTo(excluded);
     }
 
+    private NodeSet keptOutByOne() {
+        return exclusions.get(NodeId.of(1)).unfit();
+    }
+
     private void keepFiveOut() {
         begin("1234>5:DATA:lost");
         run(1300);
         members = nodes("1234");
         checks.values().forEach(HealthCheck::onProgress);
         run(500);
-        assertThat(keptOutByOne).isEqualTo(nodes("5"));
+        assertThat(keptOutByOne()).isEqualTo(nodes("5"));
     }
 
     private static HealthTimers timers(final long silenceMs) {
@@ -281,7 +285,10 @@ class HealthCheckTest {
     private void begin(final String given) {
         faults = given;
         for (final NodeId node : ALL) {
-            checks.put(node, new HealthCheck(node, timers(900), outline(node)));
+            checks.put(
+                    node,
+                    new HealthCheck(
+                            node, timers(900), outline(node), exclusions.computeIfAbsent(node, Exclusions::new)));
             checks.get(node).onStalled(0);
         }
     }
@@ -317,8 +324,6 @@ class HealthCheckTest {
             }
         } else if (effect instanceof HealthEffect.Exclude exclude) {
             exclude.culprits().forEach(culprit -> verdicts.add(culprit.node() + " " + culprit.symptom()));
-        } else if (effect instanceof HealthEffect.KeepOut keepOut && node.value() == 1) {
-            keptOutByOne = keepOut.nodes();
         }
     }
 

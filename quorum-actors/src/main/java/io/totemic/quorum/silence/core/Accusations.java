@@ -19,7 +19,7 @@ import java.util.function.Function;
  * again, so they are kept.
  */
 final class Accusations {
-    private record Verdict(PrimaryRule rule, boolean mayBan, Optional<SilenceEffect.Exclude> exclusion) {}
+    private record Verdict(PrimaryRule rule, Optional<SilenceEffect.Exclude> exclusion) {}
 
     private final NodeId self;
     private final NodeSet members;
@@ -68,14 +68,14 @@ final class Accusations {
     }
 
     /** Whom to exclude now. Those that remain are a majority. */
-    Optional<SilenceEffect.Exclude> verdict(final PrimaryRule rule, final boolean mayBan) {
-        final boolean isKnown = last != null && last.rule.equals(rule) && last.mayBan == mayBan;
+    Optional<SilenceEffect.Exclude> verdict(final PrimaryRule rule) {
+        final boolean isKnown = last != null && last.rule.equals(rule);
         // An equal rule replaces the last one too, so that the next call need not compare their votes.
-        last = new Verdict(rule, mayBan, isKnown ? last.exclusion : decide(rule, mayBan));
+        last = new Verdict(rule, isKnown ? last.exclusion : decide(rule));
         return last.exclusion;
     }
 
-    private Optional<SilenceEffect.Exclude> decide(final PrimaryRule rule, final boolean mayBan) {
+    private Optional<SilenceEffect.Exclude> decide(final PrimaryRule rule) {
         final NodeSet silent = byMajority(Pulse.Suspects::silent, rule);
         if (!silent.isEmpty()) {
             return Optional.of(new SilenceEffect.Exclude(silent, SilenceEffect.Cause.SILENT));
@@ -87,7 +87,7 @@ final class Accusations {
         }
         // If several stall, or one is out already, the cause is probably common to all.
         final NodeSet stalling = byMajority(Pulse.Suspects::stalling, rule);
-        return mayBan && own.stalling().size() == 1 && canSpare(stalling, rule)
+        return own.stalling().size() == 1 && canSpare(stalling, rule)
                 ? Optional.of(new SilenceEffect.Exclude(stalling, SilenceEffect.Cause.STALLING))
                 : Optional.empty();
     }

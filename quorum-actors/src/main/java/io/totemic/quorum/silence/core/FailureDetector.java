@@ -4,6 +4,7 @@
  */
 package io.totemic.quorum.silence.core;
 
+import io.totemic.membership.health.core.PulseFindings;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -13,7 +14,7 @@ import io.totemic.protocol.message.Pulse;
 import java.util.function.ToLongFunction;
 
 /**
- * Tells from pulses which members to exclude, and which absent nodes to keep out.
+ * Tells from pulses what is wrong with members and with absent nodes. The membership protocol decides what follows.
  *
  * <pre>
  * finding       when                                          who must agree     what follows
@@ -33,8 +34,7 @@ public final class FailureDetector {
     private final ToLongFunction<NodeId> lifeOf;
     private final Suspicions suspicions;
     private NodeSet members = NodeSet.EMPTY;
-    private NodeSet keptOut = NodeSet.EMPTY;
-    private NodeSet banned = NodeSet.EMPTY;
+    private PulseFindings reported = PulseFindings.NONE;
 
     /** Those that were silent when the last ring ended. An answer comes too late to keep them in the next one. */
     private NodeSet leftOut = NodeSet.EMPTY;
@@ -88,13 +88,8 @@ public final class FailureDetector {
         suspicions.onEnded(life);
     }
 
-    /** Absent nodes are needed, even if they stall. */
-    public void onReadmit(final long nowNs) {
-        suspicions.readmit(nowNs);
-    }
-
     /**
-     * Excludes and keeps out the nodes that deserve it.
+     * Reports the members that the ring is better off without, and the condition of the absent nodes.
      *
      * @param rule says which nodes are a majority
      * @param hasLease whether a majority still promises to stay with this node
@@ -108,25 +103,25 @@ public final class FailureDetector {
             final Effects<SilenceEffect> out) {
         final Accusations now = suspicions.accusations(nowNs);
         // Without a lease, this node may be judging the members of a ring that the others have left long ago.
-        now.verdict(rule, !suspicions.isReadmitting(nowNs))
+        now.verdict(rule)
                 .filter(verdict -> hasLease || verdict.cause() == SilenceEffect.Cause.SILENT)
                 .ifPresent(out::add);
-        banned = now.own().stalling().minus(members);
-        final NodeSet unfit = suspicions.keptOut(now, nowNs, out);
+        final NodeSet absent = known().minus(members);
         // A process that returns before the quorum decision would suspend the holders on all nodes.
-        keepOut(isDecisionPending ? unfit.plus(known().minus(members)) : unfit, out);
+        final NodeSet unready =
+                isDecisionPending ? absent : absent.and(now.byAnybody().late());
+        report(new PulseFindings(absent, unready, absent.and(now.byAnybody().stalling())), out);
     }
 
-    /** Keeps nobody out, because the ring does not watch for silence or is not primary. */
+    /** Finds fault with nobody, because the ring does not watch for silence or is not primary. */
     public void abstain(final Effects<SilenceEffect> out) {
-        banned = NodeSet.EMPTY;
-        keepOut(NodeSet.EMPTY, out);
+        report(PulseFindings.NONE, out);
     }
 
-    private void keepOut(final NodeSet nodes, final Effects<SilenceEffect> out) {
-        if (!nodes.equals(keptOut)) {
-            keptOut = nodes;
-            out.add(new SilenceEffect.KeepOut(nodes));
+    private void report(final PulseFindings findings, final Effects<SilenceEffect> out) {
+        if (!findings.equals(reported)) {
+            reported = findings;
+            out.add(new SilenceEffect.Absent(findings));
         }
     }
 
@@ -134,11 +129,6 @@ public final class FailureDetector {
     public boolean isAboutToBeExcluded(final NodeId node, final boolean isWatching, final long nowNs) {
         return (isWatching && leftOut.contains(node))
                 || suspicions.accusations(nowNs).aboutToBeExcluded(isWatching).contains(node);
-    }
-
-    /** The absent nodes that stall again and again. */
-    public NodeSet banned() {
-        return banned;
     }
 
     /** Whom this node suspects. */

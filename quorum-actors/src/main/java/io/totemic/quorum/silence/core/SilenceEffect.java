@@ -4,20 +4,17 @@
  */
 package io.totemic.quorum.silence.core;
 
-import io.totemic.protocol.NodeId;
+import io.totemic.membership.health.core.PulseFindings;
 import io.totemic.protocol.NodeSet;
 
-/** What the {@link FailureDetector} asks for. */
+/** What the {@link FailureDetector} reports. */
 public sealed interface SilenceEffect {
 
-    /** Form a ring without these members. Repeated until there is one. */
+    /** The ring is better off without these members. Repeated while they are members. */
     record Exclude(NodeSet nodes, Cause cause) implements SilenceEffect {}
 
-    /** Ignore calls of exactly these nodes. */
-    record KeepOut(NodeSet nodes) implements SilenceEffect {}
-
-    /** Log that a node stays out for this time because it stalls. */
-    record Banned(NodeId node, long holdNs) implements SilenceEffect {}
+    /** What is known of the nodes outside the ring has changed. */
+    record Absent(PulseFindings findings) implements SilenceEffect {}
 
     /** Why members are excluded. */
     enum Cause {

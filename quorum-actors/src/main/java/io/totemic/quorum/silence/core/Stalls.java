@@ -8,25 +8,20 @@ import io.totemic.protocol.Deadlines;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The recent gaps in the pulses of one node, and how long it stays out of the ring because of them. */
+/** The recent gaps in the pulses of one node. */
 final class Stalls {
 
-    static final long WINDOW_NS = 10_000_000_000L;
+    private static final long WINDOW_NS = 10_000_000_000L;
 
     private static final long LIMIT_NS = WINDOW_NS / 5;
 
     /** One or two pauses are no habit, however long they are. */
     private static final long GAP_MAX_NS = LIMIT_NS / 3;
 
-    private static final long HOLD_MAX_NS = 16 * WINDOW_NS;
-
     private record Gap(long endNs, long lengthNs) {}
 
     private final Deque<Gap> gaps = new ArrayDeque<>();
     private long missedNs;
-    private long holdNs;
-    private long bannedUntilNs;
-    private boolean isBanned;
 
     void onGap(final long lengthNs, final long nowNs) {
         expire(nowNs);
@@ -36,7 +31,7 @@ final class Stalls {
 
     boolean isStalling(final long nowNs) {
         expire(nowNs);
-        return isBanned || missedNs >= LIMIT_NS;
+        return missedNs >= LIMIT_NS;
     }
 
     /** When the oldest gap stops counting; {@code Deadlines.NONE} if there is none. */
@@ -50,27 +45,9 @@ final class Stalls {
         }
     }
 
-    /** The node is outside the ring. Returns for how long it is banned from now on; 0 if that has not changed. */
-    long onAbsent(final long nowNs) {
-        if (!isStalling(nowNs) || (isBanned && nowNs < bannedUntilNs)) {
-            return 0;
-        }
-        if (isBanned) {
-            isBanned = !gaps.isEmpty();
-            bannedUntilNs = isBanned ? nowNs + WINDOW_NS : nowNs;
-        } else {
-            final boolean isForgiven = holdNs == 0 || nowNs - bannedUntilNs > HOLD_MAX_NS;
-            holdNs = isForgiven ? WINDOW_NS : Math.min(2 * holdNs, HOLD_MAX_NS);
-            isBanned = true;
-            bannedUntilNs = nowNs + holdNs;
-        }
-        return bannedUntilNs - nowNs;
-    }
-
-    /** Ends a ban. */
-    void pardon() {
-        if (isBanned) {
-            isBanned = false;
+    /** The node has been admitted again. If it was stalling, it begins afresh. */
+    void pardon(final long nowNs) {
+        if (isStalling(nowNs)) {
             gaps.clear();
             missedNs = 0;
         }

@@ -5,11 +5,9 @@
 package io.totemic.quorum.silence.core;
 
 import io.totemic.protocol.Deadlines;
-import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
-import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.message.Pulse;
 import java.util.ArrayList;
@@ -51,7 +49,6 @@ final class Suspicions {
 
     private NodeSet members = NodeSet.EMPTY;
     private long termNs;
-    private long readmittingUntilNs = LeaseTerm.PAST_NS;
 
     private NodeSet known = NodeSet.EMPTY;
 
@@ -87,7 +84,7 @@ final class Suspicions {
             final Peer peer = peers.computeIfAbsent(node, same -> new Peer(lifeOf.applyAsLong(node)));
             if (isNew) {
                 trust(peer, nowNs);
-                peer.stalls.pardon();
+                peer.stalls.pardon(nowNs);
             }
         }
         onPeersChanged();
@@ -235,38 +232,6 @@ final class Suspicions {
             }
         }
         return Math.min(latestNs, noSilenceBeforeNs);
-    }
-
-    /** The nodes outside the ring that would stop it again. */
-    NodeSet keptOut(final Accusations now, final long nowNs, final Effects<SilenceEffect> out) {
-        final NodeSet absent = known().minus(members);
-        if (nowNs < readmittingUntilNs) {
-            RareBranch.BANNED_NODES_READMITTED.reach();
-            return absent.and(now.byAnybody().late());
-        }
-        for (final NodeId node : absent) {
-            final Stalls stalls = peers.get(node).stalls;
-            final long holdNs = stalls.onAbsent(nowNs);
-            if (stalls.isStalling(nowNs) != now.own().stalling().contains(node)) {
-                lookAgain();
-            }
-            if (holdNs > 0) {
-                RareBranch.STALLING_NODE_BANNED.reach();
-                out.add(new SilenceEffect.Banned(node, holdNs));
-            }
-        }
-        return absent.and(now.byAnybody().late().plus(now.byAnybody().stalling()));
-    }
-
-    /** Absent nodes are needed, even if they stall. */
-    void readmit(final long nowNs) {
-        readmittingUntilNs = nowNs + Stalls.WINDOW_NS;
-        peers.values().forEach(peer -> peer.stalls.pardon());
-        lookAgain();
-    }
-
-    boolean isReadmitting(final long nowNs) {
-        return nowNs < readmittingUntilNs;
     }
 
     private static Pulse.Suspects suspectsOf(final Peer peer) {

@@ -47,7 +47,7 @@ class AccusationsTest {
         final Accusations accusations = accusations(members, given, NodeSet.EMPTY);
 
         assertThat(accusations
-                        .verdict(rule(nodes(members)), true)
+                        .verdict(rule(nodes(members)))
                         .map(each -> each.cause() + " " + digits(each.nodes()))
                         .orElse("none"))
                 .isEqualTo(verdict);
@@ -59,7 +59,7 @@ class AccusationsTest {
     void shouldNotBlameTheOtherEndOfALinkToAnUnsteadyNode(final String unsteady, final boolean isExcluded) {
         final Accusations accusations = accusations("123", "1:-:-:- 2:3:3:- 3:2:2:-", nodes(unsteady));
 
-        assertThat(accusations.verdict(rule(nodes("123")), true).isPresent()).isEqualTo(isExcluded);
+        assertThat(accusations.verdict(rule(nodes("123"))).isPresent()).isEqualTo(isExcluded);
     }
 
     private static Accusations accusations(final String members, final String given, final NodeSet unsteady) {

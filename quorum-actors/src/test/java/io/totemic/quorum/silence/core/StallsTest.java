@@ -7,8 +7,6 @@ package io.totemic.quorum.silence.core;
 import static io.totemic.quorum.Tables.MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,31 +31,12 @@ class StallsTest {
     }
 
     @Test
-    void shouldBanForTwiceAsLongEachTimeUpToALimit() {
-        final List<Long> bansMs = new ArrayList<>();
-        long nowNs = 0;
-        for (int i = 0; i < 6; i++) {
-            nowNs = stall(nowNs, 7, 300, 1000);
-            final long banNs = stalls.onAbsent(nowNs);
-            bansMs.add(banNs / MS);
-            nowNs += banNs;
-            assertThat(stalls.isStalling(nowNs - 1)).isTrue();
-            assertThat(stalls.onAbsent(nowNs)).isZero();
-            assertThat(stalls.isStalling(nowNs)).isFalse();
-        }
+    void shouldBeginAfreshWhenAStallingNodeIsAdmitted() {
+        final long nowNs = stall(0, 7, 300, 1000);
 
-        assertThat(bansMs).containsExactly(10_000L, 20_000L, 40_000L, 80_000L, 160_000L, 160_000L);
-    }
+        stalls.pardon(nowNs);
 
-    @Test
-    void shouldProlongABanWhileTheGapsGoOn() {
-        final long bannedNs = stall(0, 7, 300, 1000);
-        final long endNs = bannedNs + stalls.onAbsent(bannedNs);
-        stalls.onGap(300 * MS, endNs - MS);
-
-        assertThat(stalls.onAbsent(endNs)).isEqualTo(Stalls.WINDOW_NS);
-        stalls.pardon();
-        assertThat(stalls.isStalling(endNs)).isFalse();
+        assertThat(stalls.isStalling(nowNs)).isFalse();
     }
 
     private long stall(final long fromNs, final int gaps, final long lengthMs, final long everyMs) {
