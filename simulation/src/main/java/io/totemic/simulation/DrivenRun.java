@@ -157,6 +157,7 @@ public final class DrivenRun {
                 || action instanceof Action.SlowDisk
                 || action instanceof Action.Partition
                 || action instanceof Action.Cut
+                || action instanceof Action.Congest
                 || action instanceof Action.Degrade;
         if (action instanceof Action.Leave || action instanceof Action.Crash) {
             startAgain();

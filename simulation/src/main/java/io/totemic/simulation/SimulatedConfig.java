@@ -27,6 +27,8 @@ final class SimulatedConfig {
 
     private static final String DEVICE = Scenario.QUORUM + "device.";
 
+    private static final String TOTEMIC = "totemic.";
+
     private SimulatedConfig() {}
 
     static String corosyncConf(final Scenario scenario) {
@@ -72,10 +74,12 @@ final class SimulatedConfig {
                     .append("\n}\n");
         }
         text.append("}\n");
-        if (totem.containsKey(Scenario.SILENCE)) {
-            text.append("totemic {\nsilence: ")
-                    .append(totem.get(Scenario.SILENCE))
-                    .append("\n}\n");
+        final String ours = totem.entrySet().stream()
+                .filter(each -> each.getKey().startsWith(TOTEMIC))
+                .map(each -> each.getKey().substring(TOTEMIC.length()) + ": " + each.getValue() + "\n")
+                .collect(Collectors.joining());
+        if (!ours.isEmpty()) {
+            text.append("totemic {\n").append(ours).append("}\n");
         }
         return text.toString();
     }
@@ -89,7 +93,7 @@ final class SimulatedConfig {
     private static boolean isElsewhere(final String key) {
         return key.equals(Scenario.GROUP_LIMITS)
                 || key.equals(Scenario.LINKS)
-                || key.equals(Scenario.SILENCE)
+                || key.startsWith(TOTEMIC)
                 || key.equals(Scenario.ATTACKER)
                 || Scenario.isOfVotes(key);
     }

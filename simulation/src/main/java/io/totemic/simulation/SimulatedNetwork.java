@@ -10,6 +10,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.simulation.schedule.PortConditions;
 import io.totemic.totem.link.LastWill;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +24,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * The network between the simulated nodes. Each direction between two nodes, and each stream on it, delays, loses,
- * duplicates, reorders and damages frames independently.
+ * duplicates, reorders and damages frames independently. The packets for a node can also meet a {@link
+ * SimulatedPort}.
  */
 final class SimulatedNetwork {
 
@@ -62,6 +64,10 @@ final class SimulatedNetwork {
     private final SimulatedLinks[] attached;
     private final Link[][] links;
     private final int[] partOf;
+
+    /** Null for a port that passes everything at once. */
+    private final SimulatedPort[] ports;
+
     private LinkConditions usual;
     private long carried;
     private long cut;
@@ -78,6 +84,7 @@ final class SimulatedNetwork {
         this.usual = usual;
         attached = new SimulatedLinks[nodes + 1];
         partOf = new int[nodes + 1];
+        ports = new SimulatedPort[nodes + 1];
         links = new Link[nodes + 1][nodes + 1];
         for (final Link[] from : links) {
             for (int to = 0; to < from.length; to++) {
@@ -179,6 +186,9 @@ final class SimulatedNetwork {
             for (final FrameStream stream : degrade.streams()) {
                 degrade(degrade.from(), degrade.to(), stream, degrade.conditions());
             }
+        } else if (action instanceof Action.Congest congest) {
+            ports[congest.node().value()] =
+                    congest.port().equals(PortConditions.CLEAR) ? null : new SimulatedPort(scheduling, congest.port());
         } else if (action instanceof Action.Restore restore) {
             for (final FrameStream stream : FrameStream.values()) {
                 degrade(restore.from(), restore.to(), stream, usual);
@@ -207,6 +217,7 @@ final class SimulatedNetwork {
     /** From now on all nodes hear each other, and no frame is lost. */
     void heal() {
         usual = usual.calmed();
+        Arrays.fill(ports, null);
         Arrays.fill(partOf, 0);
         for (final Link[] from : links) {
             for (final Link link : from) {
@@ -282,11 +293,13 @@ final class SimulatedNetwork {
             lost++;
             return;
         }
-        final long leavesNs = departureNs(link, conditions, length);
-        if (leavesNs - scheduling.nowNs() > QUEUE_MAX_NS) {
+        final long sentNs = departureNs(link, conditions, length);
+        final long inPortNs = ports[to] == null ? 0 : ports[to].pass(length);
+        if (sentNs - scheduling.nowNs() > QUEUE_MAX_NS || inPortNs == SimulatedPort.DROPPED) {
             overflowed++;
             return;
         }
+        final long leavesNs = sentNs + inPortNs;
         final byte[] frame = new byte[length];
         buffer.getBytes(offset, frame);
         if (happens(conditions.corruptionPerMille())) {

@@ -17,6 +17,7 @@ import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FaultProfile;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.simulation.schedule.PortConditions;
 import io.totemic.simulation.schedule.Scenario;
 import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.schedule.Step;
@@ -300,6 +301,11 @@ public final class SimulatedCluster {
     public SimulatedCluster loseLongData(final NodeSet from, final NodeSet to, final int maxBytes) {
         run.loseLongData(from, to, maxBytes);
         return this;
+    }
+
+    /** Gives the switch port through which this node receives these conditions, until the cluster is healed. */
+    public SimulatedCluster congest(final int node, final PortConditions port) {
+        return act(new Action.Congest(NodeId.of(node), port));
     }
 
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */

@@ -108,6 +108,9 @@ public sealed interface Action {
     /** The links from {@code from} to {@code to} behave like all others again. */
     record Restore(NodeSet from, NodeSet to) implements Action {}
 
+    /** Gives the switch port through which a node receives these conditions; {@link PortConditions#CLEAR} ends that. */
+    record Congest(NodeId node, PortConditions port) implements Action {}
+
     /** The node's member of the common group sends this many messages of up to {@code maxBytes} bytes. */
     record Send(NodeId node, int messages, int maxBytes) implements Action {}
 

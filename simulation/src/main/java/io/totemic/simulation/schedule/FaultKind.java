@@ -39,5 +39,7 @@ public enum FaultKind {
     /** An error is thrown in the middle of a step of a node. The node ends because of it, and starts again. */
     ERROR,
     /** A node pauses while it sends old frames again, and then finds the token and the end of a member at once. */
-    OVERTAKEN_RECOVERY
+    OVERTAKEN_RECOVERY,
+    /** The switch port of a node is full, slow, policed or lossy for a while, and long messages are sent meanwhile. */
+    CONGESTION
 }

@@ -234,6 +234,20 @@ public record FaultProfile(
                     .map,
             true);
 
+    /** Switch ports lose bursts of packets, while nodes come and go and the network splits. */
+    public static final FaultProfile CONGESTION = new FaultProfile(
+            "congestion",
+            LinkConditions.ROUGH,
+            SECOND_NS / 2,
+            weigh().with(FaultKind.CONGESTION, 12)
+                    .with(FaultKind.WILL, 3)
+                    .with(FaultKind.LEAVE, 2)
+                    .with(FaultKind.PARTITION, 2)
+                    .with(FaultKind.DATA_DEAF, 1)
+                    .with(FaultKind.BROKEN_RECOVERY, 1)
+                    .map,
+            true);
+
     /** All profiles. */
     public static final List<FaultProfile> ALL = List.of(
             DEFAULT,
@@ -254,7 +268,8 @@ public record FaultProfile(
             WILLS,
             SILENCE,
             SILENT_LINKS,
-            OVERLAPS);
+            OVERLAPS,
+            CONGESTION);
 
     private FaultProfile(
             final String name,

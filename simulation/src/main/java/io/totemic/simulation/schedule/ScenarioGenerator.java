@@ -325,9 +325,16 @@ final class ScenarioGenerator {
             }
             case BROKEN_RECOVERY -> breakRecovery(at, node);
             case OVERTAKEN_RECOVERY -> overtakeRecovery(at, node);
+            case CONGESTION -> congest(at, node);
             case WILL -> sendLastWill(at, node);
             case ERROR -> throwSomething(at, node);
         }
+    }
+
+    private void congest(final long at, final NodeId node) {
+        add(at, new Action.Congest(node, BadPorts.draw(random)));
+        add(later(at, SECOND), new Action.Send(anyNode(), 1 + random.nextInt(5), HUGE_BYTES));
+        add(later(at, 4 * SECOND), new Action.Congest(node, PortConditions.CLEAR));
     }
 
     /** Sometimes another node crashes meanwhile, so that the recovery includes a member that receives no data. */

@@ -32,6 +32,7 @@ import java.util.stream.StreamSupport;
  * 2.5 crash 3
  * 4 partition 1,2 | 3,4,5
  * 5.1 degrade 1,2 > 3 data delay 0.0003+0.0007 loss 1000 duplicate 0 reorder 0 corrupt 0 rate 0
+ * 6 congest 3 rate 2500000 packets 0 queue 65536 cross 150 loss 0
  * </pre>
  *
  * <p>Without {@code initial-seq}, sequences begin as in production. Times are in seconds, exact to the nanosecond;
@@ -116,6 +117,8 @@ public final class ScenarioText {
                     + " " + conditions(degrade.conditions());
         } else if (action instanceof Action.Restore restore) {
             return "restore " + nodes(restore.from()) + " > " + nodes(restore.to());
+        } else if (action instanceof Action.Congest congest) {
+            return "congest " + congest.node() + " " + port(congest.port());
         } else if (action instanceof Action.Send send) {
             return "send " + send.node() + " " + send.messages() + " " + send.maxBytes();
         } else if (action instanceof Action.LeaveGroup leave) {
@@ -291,6 +294,7 @@ public final class ScenarioText {
                                     .map(name -> FrameStream.valueOf(name.toUpperCase(Locale.ROOT)))
                                     .toList(),
                             conditions(words, 6));
+                case "congest" -> new Action.Congest(node(words[2]), port(words));
                 case "restore" -> new Action.Restore(nodes(words[2]), target(words));
                 case "send" -> new Action.Send(node(words[2]), Integer.parseInt(words[3]), Integer.parseInt(words[4]));
                 case "leave-group" -> new Action.LeaveGroup(node(words[2]), ns(words[3]));
@@ -383,5 +387,26 @@ public final class ScenarioText {
         private ScenarioSyntaxException wrong(final String rule) {
             return new ScenarioSyntaxException(source, line, rule);
         }
+    }
+
+    private static String port(final PortConditions port) {
+        return "rate " + port.bytesPerSecond() + " packets " + port.packetsPerSecond()
+                + (port.isPolicer() ? " burst " : " queue ") + port.queueBytes() + " cross "
+                + port.crossTrafficPercent() + " loss " + port.lossPerMille();
+    }
+
+    private static PortConditions port(final String[] words) {
+        if (!String.join(" ", words[3], words[5], words[7], words[9], words[11])
+                .matches("rate packets (queue|burst) cross loss")) {
+            throw new IllegalArgumentException(
+                    "a port needs rate, packets, queue or burst, cross and loss, in this order");
+        }
+        return new PortConditions(
+                Long.parseLong(words[4]),
+                Integer.parseInt(words[6]),
+                Integer.parseInt(words[8]),
+                words[7].equals("burst"),
+                Integer.parseInt(words[10]),
+                Integer.parseInt(words[12]));
     }
 }

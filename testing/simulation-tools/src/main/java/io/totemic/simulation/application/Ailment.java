@@ -49,10 +49,10 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
         stage.hosts().awaitWritesAfterNextRepair(course.write());
         stage.findings().tell(course.description());
         stage.findings().count("faults: " + sickness);
-        final boolean isTolerated = course.delay().compareTo(stage.limits().longestRoundTrip()) <= 0;
+        final boolean isTolerated = course.delay().compareTo(stage.limits().toleratedRoundTrip()) <= 0;
         return new Ailment(
                 // It is a matter of chance when a lossy node has lost enough tests.
-                sickness == Sickness.LOSSY_LINK ? 2 : 1,
+                sickness.losesFramesByChance() ? 2 : 1,
                 isTolerated ? course.delay() : Duration.ZERO,
                 namingOf(sickness, course, stage.limits()));
     }
@@ -69,7 +69,7 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
                 Optional.of(TimeLimits.NAMING_OF_DISTANCE)
                         .filter(any -> course.delay().compareTo(TimeLimits.DISTANT) > 0
                                 && course.delay().compareTo(limits.longestRoundTrip()) <= 0);
-            case LATE_STREAM, LOSSY_LINK, SLOW_DISK, CUT_OFF -> Optional.empty();
+            case LATE_STREAM, LOSSY_LINK, SLOW_DISK, CUT_OFF, CONGESTED_PORT -> Optional.empty();
         };
     }
 

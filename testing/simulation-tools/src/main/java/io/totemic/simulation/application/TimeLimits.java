@@ -72,6 +72,11 @@ final class TimeLimits {
         return (silence.isZero() ? token : silence).dividedBy(3);
     }
 
+    /** Without silence, a late member stays for as long as the token comes round in time. */
+    Duration toleratedRoundTrip() {
+        return silence.isZero() ? token : longestRoundTrip();
+    }
+
     /** The longest of the deadlines after which a sick node is left out. */
     Duration exclusion() {
         return silence.isZero() ? token.multipliedBy(4).dividedBy(3).plus(consensus) : silence.multipliedBy(2);

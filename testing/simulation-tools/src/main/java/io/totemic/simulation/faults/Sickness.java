@@ -8,8 +8,10 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.BadPorts;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.simulation.schedule.PortConditions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +30,8 @@ public enum Sickness {
     HUNG_DISK,
     SLOW_DISK,
     FULL_DISK,
-    BLOCKED_REPLICAS;
+    BLOCKED_REPLICAS,
+    CONGESTED_PORT;
 
     /**
      * What the seed has drawn.
@@ -81,6 +84,11 @@ public enum Sickness {
                         }
                         yield new Course(direction, Duration.ZERO);
                     }
+                    case CONGESTED_PORT -> {
+                        final PortConditions port = BadPorts.draw(random);
+                        cluster.congest(node.value(), port);
+                        yield new Course(port.toString(), port.longestWait());
+                    }
                     case LOST_TOKENS -> degrade(cluster, node, List.of(FrameStream.TOKEN), lost);
                     case LOST_CONTROL -> degrade(cluster, node, List.of(FrameStream.CONTROL), lost);
                     case CUT_OFF -> degrade(cluster, node, all, lost);
@@ -97,6 +105,11 @@ public enum Sickness {
                     }
                 };
         return new Course("node " + node + " has " + this + " (" + how.description + ")", how.delay, how.write);
+    }
+
+    /** Whether some frames get through, and others do not. */
+    public boolean losesFramesByChance() {
+        return this == LOSSY_LINK || this == CONGESTED_PORT;
     }
 
     /** Whether one stream carries nothing, whatever the seed has drawn, while the others work. */

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Checks liveness while faults last. A minority of the nodes falls sick and stays so. The healthy majority must go on
@@ -42,6 +43,9 @@ final class SickHistory implements History {
      * A new ring needs about so many rotations until its maps serve, and a member that is far away slows each of them.
      */
     private static final int ROTATIONS_FOR_A_RING = 24;
+
+    private static final String LONG_VALUE = "x".repeat(100_000);
+    private static final Duration BETWEEN_LONG_WRITES = Duration.ofSeconds(3);
 
     private static final Duration START = Duration.ofMinutes(1);
     private static final Duration RETURN = Duration.ofMinutes(3);
@@ -135,7 +139,11 @@ final class SickHistory implements History {
             count("faults: " + sickness);
         });
         abandoned.ifPresent(AbandonedLock::passOn);
-        service.runFor(phase);
+        if (sick.containsValue(Sickness.CONGESTED_PORT)) {
+            runWithLongWrites(maps.on(healthy.get(0).value()), healthy, service, phase);
+        } else {
+            service.runFor(phase);
+        }
         abandoned.flatMap(AbandonedLock::mistake).ifPresent(mistakes::add);
         awaitName(healthy, service);
         disturb(healthy, service, phase);
@@ -153,6 +161,22 @@ final class SickHistory implements History {
         return mistakes.stream()
                 .map(each -> each + "; " + String.join("; ", story))
                 .toList();
+    }
+
+    /** Short frames pass any port. Without silence, congestion must cost no node its membership. */
+    private void runWithLongWrites(
+            final ReplicatedMap<String, String> map,
+            final NodeSet healthy,
+            final ServiceWatch service,
+            final Duration phase) {
+        final boolean mustAllStay = !hasSilence && sick.size() == 1 && hasDefaultTimers;
+        service.watch(mustAllStay ? cluster.all() : healthy);
+        for (final Duration end = cluster.now().plus(phase); cluster.now().compareTo(end) < 0; ) {
+            final CompletableFuture<?> write = map.put("long", LONG_VALUE).toCompletableFuture();
+            service.runFor(BETWEEN_LONG_WRITES);
+            service.runUntil(write::isDone, phase);
+        }
+        service.watch(healthy);
     }
 
     /** Writes to this map before anybody else does, and goes on until a second after the sickness has begun. */
@@ -287,7 +311,7 @@ final class SickHistory implements History {
         return Math.max(
                 1,
                 sick.values().stream()
-                        .mapToLong(each -> each == Sickness.LOSSY_LINK ? 2 : 1)
+                        .mapToLong(each -> each.losesFramesByChance() ? 2 : 1)
                         .sum());
     }
 
@@ -299,8 +323,9 @@ final class SickHistory implements History {
         return event != Event.NOTHING || sick.size() > 1 ? 1 : 0;
     }
 
+    /** Without silence, a late member stays for as long as the token comes round in time. */
     private Duration toleratedRoundTrip() {
-        return Duration.ofMillis((hasSilence ? SILENCE_MS : config.totem().tokenMs()) / 3);
+        return Duration.ofMillis(hasSilence ? SILENCE_MS / 3 : config.totem().tokenMs());
     }
 
     /**

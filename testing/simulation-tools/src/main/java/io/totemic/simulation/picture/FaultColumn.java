@@ -139,6 +139,8 @@ final class FaultColumn {
             return lose.node();
         } else if (action instanceof Action.StoreRing store) {
             return store.node();
+        } else if (action instanceof Action.Congest congest) {
+            return congest.node();
         } else if (action instanceof Action.SlowDisk slow) {
             return slow.node();
         }

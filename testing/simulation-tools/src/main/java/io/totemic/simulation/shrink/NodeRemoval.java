@@ -47,6 +47,8 @@ final class NodeRemoval {
             return node(build.node()).map(node -> new Action.Build(node, build.capabilities()));
         } else if (action instanceof Action.SlowDisk slow) {
             return node(slow.node()).map(node -> new Action.SlowDisk(node, slow.writeNs()));
+        } else if (action instanceof Action.Congest congest) {
+            return node(congest.node()).map(node -> new Action.Congest(node, congest.port()));
         } else if (action instanceof Action.Send send) {
             return node(send.node()).map(node -> new Action.Send(node, send.messages(), send.maxBytes()));
         } else if (action instanceof Action.LeaveGroup leave) {

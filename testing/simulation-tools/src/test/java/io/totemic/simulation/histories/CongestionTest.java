@@ -1,0 +1,174 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.histories;
+
+import static io.totemic.simulation.kit.SimulatedCluster.nodes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.map.Entry;
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.ServicePerNode;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.FrameStream;
+import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.simulation.schedule.PortConditions;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+/** A switch port that loses bursts costs no node its membership, at the default timers. */
+@Tag("full")
+@Tag("virtual")
+class CongestionTest {
+
+    private static final String TOKEN = "token: 3000";
+    private static final String COEFFICIENT = "token_coefficient: 650";
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String LONG_VALUE = "x".repeat(100_000);
+
+    /** Each seed takes the next one. */
+    private static final List<PortConditions> PORTS = List.of(
+            PortConditions.slow(20, 64 * 1024).filledTo(150),
+            PortConditions.slow(200, 64 * 1024).filledTo(100),
+            PortConditions.policer(20, 16 * 1024),
+            PortConditions.packetLimit(2_000, 10),
+            PortConditions.CLEAR.losing(200));
+
+    private SimulatedCluster cluster;
+    private ServicePerNode<ReplicatedMap<String, String>> maps;
+
+    private void start(final SimulatedCluster given) {
+        cluster = given;
+        maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "orders", MapSettings.of(String.class, String.class)));
+        cluster.start().awaitOneRing().await(maps.on(1).put("first", ""), MINUTE);
+    }
+
+    private void congestLastNode() {
+        cluster.congest(cluster.all().size(), PORTS.get((int) (cluster.seed() % PORTS.size())));
+    }
+
+    private void expectLongWritesOnOneRing() {
+        final RingId ring = cluster.view(1).ringId();
+        congestLastNode();
+        for (int i = 0; i < 3; i++) {
+            cluster.await(maps.on(1).put("long", LONG_VALUE), MINUTE);
+            cluster.await(maps.on(cluster.all().size()).put("short", ""), MINUTE);
+        }
+        cluster.all()
+                .forEach(node -> assertThat(cluster.view(node.value()).ringId()).isEqualTo(ring));
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 5,
+            totem = {TOKEN, COEFFICIENT})
+    void shouldCarryLongWritesToThreeNodes(final SimulatedCluster given) {
+        start(given);
+        expectLongWritesOnOneRing();
+    }
+
+    @SimulatedTest(
+            nodes = 2,
+            seeds = 5,
+            totem = {TOKEN, COEFFICIENT})
+    void shouldKeepTwoNodesTogether(final SimulatedCluster given) {
+        start(given);
+        expectLongWritesOnOneRing();
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 5,
+            totem = {TOKEN, COEFFICIENT})
+    void shouldAdmitANodeAndSendItTheState(final SimulatedCluster given) {
+        start(given);
+        cluster.kill(3).awaitRing(MINUTE, 1, 2);
+        cluster.await(maps.on(1).put("long", LONG_VALUE.repeat(2)), MINUTE);
+        congestLastNode();
+
+        cluster.start(3).awaitOneRing(MINUTE).await(maps.on(3).put("short", ""), MINUTE);
+
+        assertThat(cluster.await(maps.on(3).get("long"), MINUTE).map(Entry::value))
+                .contains(LONG_VALUE.repeat(2));
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 5,
+            totem = {TOKEN, COEFFICIENT})
+    void shouldRecoverLongFrames(final SimulatedCluster given) {
+        start(given);
+        cluster.act(
+                new Action.Degrade(nodes(1, 2), nodes(3), List.of(FrameStream.DATA), LinkConditions.CALM.losing(1000)));
+        final var write = maps.on(1).put("long", LONG_VALUE);
+        cluster.runFor(Duration.ofMillis(5)).kill(2).degrade(nodes(1, 2), nodes(3), LinkConditions.CALM);
+        congestLastNode();
+
+        cluster.await(write, MINUTE);
+
+        assertThat(cluster.await(maps.on(3).get("long"), MINUTE).map(Entry::value))
+                .contains(LONG_VALUE);
+        cluster.expectMembers(nodes(1, 3), 1, 3);
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 1,
+            totem = {TOKEN, COEFFICIENT})
+    void shouldReturnToLongFramesWhenThePortIsClear(final SimulatedCluster given) {
+        start(given);
+        final Duration before = timeOfABulkWrite();
+        cluster.congest(3, PortConditions.CLEAR.losing(200));
+        timeOfABulkWrite();
+
+        cluster.congest(3, PortConditions.CLEAR).runFor(Duration.ofSeconds(12));
+
+        // Frames of one packet would need some thirty times as many visits of the token.
+        assertThat(timeOfABulkWrite()).isLessThan(before.multipliedBy(2));
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 1,
+            totem = {TOKEN, COEFFICIENT})
+    void shouldNotCallANodeSickForAPolicerThatCutsEveryBurst(final SimulatedCluster given) {
+        start(given);
+
+        cluster.congest(3, PortConditions.policer(20, 8 * 1024)).runFor(MINUTE);
+
+        assertThat(cluster.await(cluster.totemic(1).view(), MINUTE).membership().sickNodes())
+                .isEmpty();
+    }
+
+    private Duration timeOfABulkWrite() {
+        final Duration began = cluster.now();
+        cluster.await(maps.on(1).put("long", LONG_VALUE.repeat(5)), MINUTE);
+        cluster.await(maps.on(3).put("short", ""), MINUTE);
+        return cluster.now().minus(began);
+    }
+
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 1,
+            totem = {TOKEN, COEFFICIENT, "totemic.exclude_sick: no"})
+    void shouldOnlyNameANodeThatReceivesNoDataIfExclusionIsOff(final SimulatedCluster given) {
+        start(given);
+        cluster.act(
+                new Action.Degrade(nodes(1, 2), nodes(3), List.of(FrameStream.DATA), LinkConditions.CALM.losing(1000)));
+        cluster.act(new Action.Send(NodeId.of(1), 1, 100)).runFor(Duration.ofSeconds(30));
+
+        cluster.expectMembers(cluster.all(), 1, 2, 3);
+        assertThat(cluster.await(cluster.totemic(1).view(), MINUTE).membership().sickNodes())
+                .containsExactly(new SickNode(NodeId.of(3), Symptom.DATA_LOST));
+    }
+}
