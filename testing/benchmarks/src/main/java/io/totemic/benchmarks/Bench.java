@@ -6,6 +6,7 @@ package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.clients.CompareClientsCommand;
 import io.totemic.benchmarks.compare.CompareCommand;
+import io.totemic.benchmarks.compare.CompareCongestionCommand;
 import io.totemic.benchmarks.compare.CompareLinksCommand;
 import io.totemic.benchmarks.compare.CompareManyCommand;
 import io.totemic.benchmarks.compare.LatencyCommand;
@@ -47,6 +48,7 @@ public final class Bench implements CommandProvider {
                         new CompareCommand(),
                         new CompareClientsCommand(),
                         new CompareLinksCommand(),
+                        new CompareCongestionCommand(),
                         new CompareManyCommand(),
                         new CompareMapsCommand(),
                         new FailoverCommand(),

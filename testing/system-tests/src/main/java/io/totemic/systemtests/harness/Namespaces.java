@@ -156,12 +156,19 @@ public final class Namespaces implements Hosts {
         final String port = port(link, node);
         switch (cut) {
             case SILENT -> inSwitch("link set %s %s", port, isCut ? "nomaster" : "master " + bridge(link));
-            case ONE_WAY ->
-                require("tc -n " + name + "-sw qdisc replace dev " + port + " root pfifo limit "
-                        + (isCut ? 0 : 10_000));
+            case ONE_WAY -> setQueue(port, "pfifo limit " + (isCut ? 0 : 10_000));
             case CARRIER -> inSwitch("link set %s %s", port, isCut ? "down" : "up");
             case INTERFACE -> run(node, "ip link set eth" + link + (isCut ? " down" : " up"));
         }
+    }
+
+    /** Gives the switch port of a node this queueing discipline of tc. */
+    public void setQueue(final int node, final String discipline) {
+        setQueue(port(0, node), discipline);
+    }
+
+    private void setQueue(final String port, final String discipline) {
+        require("tc -n " + name + "-sw qdisc replace dev " + port + " root " + discipline);
     }
 
     /** Lets the switch drop all that two nodes send to each other, or ends that. */
