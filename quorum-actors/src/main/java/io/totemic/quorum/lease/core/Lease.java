@@ -320,7 +320,18 @@ public final class Lease {
         if (question.ringSeq() == synchronisedSeq() && !isWatching()) {
             promises.onNotice(pulse.sender(), question.termNs() + question.marginNs());
         }
-        return promises.echo(pulse, question, mayPromise ? settings.consensusNs() : 0, nowNs);
+        return promises.echo(pulse, question, mayPromise ? longestPromiseNs(question) : 0, nowNs);
+    }
+
+    /**
+     * A node that has been alone still asks for {@code token}, because a ring of one does not watch for silence. If it
+     * then had to be excluded, the next ring would wait for that long.
+     */
+    private long longestPromiseNs(final Pulse.Question question) {
+        final boolean isFromElsewhere = isWatching()
+                && question.ringSeq() != synchronisedSeq()
+                && question.ringSeq() != installed.ringId().seq();
+        return isFromElsewhere ? Math.min(silenceNs, settings.consensusNs()) : settings.consensusNs();
     }
 
     /** An answer to a question of this process has arrived. */

@@ -113,6 +113,7 @@ class LeaseTest {
             }
             case "question" ->
                 receive(input[1], new Pulse.Question(ring.ringId().seq(), 900 * MS, 1000 * MS), nowNs);
+            case "newcomer" -> receive(input[1], new Pulse.Question(1, 1000 * MS, 1000 * MS), nowNs);
             case "echo" ->
                 receive(
                         input[1],
