@@ -47,8 +47,8 @@ enum BadPath {
         return description;
     }
 
-    /** Makes the way to this node bad for so long, and then clear again. */
-    void inflict(final Namespaces hosts, final int node, final int seconds) throws IOException, InterruptedException {
+    /** Makes the way to this node bad for so long, and then clear again. Returns the percentage of packets lost. */
+    double inflict(final Namespaces hosts, final int node, final int seconds) throws IOException, InterruptedException {
         final List<Process> started = new ArrayList<>();
         try {
             if (!crossTraffic.isEmpty()) {
@@ -66,7 +66,9 @@ enum BadPath {
                 process.destroyForcibly().waitFor();
             }
         }
+        final double lostPercent = lossPercent > 0 ? lossPercent : hosts.droppedPercent(node);
         set(hosts, node, false);
+        return lostPercent;
     }
 
     private void set(final Namespaces hosts, final int node, final boolean isBad) {
@@ -82,7 +84,7 @@ enum BadPath {
         words.addAll(List.of(command.split(" ")));
         return new ProcessBuilder(words)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .redirectErrorStream(true)
                 .start();
     }
 }

@@ -99,17 +99,22 @@ public final class CompareCongestionCommand extends Scenario {
                 final Histogram delays = Histograms.create();
                 int keptRuns = 0;
                 long late = 0;
+                double lostPercent = 0;
                 for (int run = 0; run < runs; run++) {
                     ring.settle();
                     ring.beginRun();
-                    late += sendOver(path, ring, delays);
+                    ring.members()
+                            .forEach(
+                                    member -> member.send((member.node() == 1 ? LONG_PROBES : SHORT_PROBES) + seconds));
+                    lostPercent += path.inflict(ring.hosts(), nodes, seconds) / runs;
+                    late += addDelays(ring, delays);
                     keptRuns += ring.members().stream().allMatch(member -> member.count("GROUP") == 0) ? 1 : 0;
                     ring.stop(ring.members());
                 }
                 kept.put(path, keptRuns);
                 report().row(
                                 "%s, %d nodes, %s: members kept in %d of %d runs, longest delay %.1f s,"
-                                        + " %d messages later still, load %s",
+                                        + " %d messages later still, %.0f %% of packets dropped, load %s",
                                 engine,
                                 nodes,
                                 path.description(),
@@ -117,6 +122,7 @@ public final class CompareCongestionCommand extends Scenario {
                                 runs,
                                 delays.getMaxValue() / NS_PER_SECOND,
                                 late,
+                                lostPercent,
                                 ProcessFigures.load());
             }
         }
@@ -124,10 +130,7 @@ public final class CompareCongestionCommand extends Scenario {
     }
 
     /** Adds the time until each sender gets its message back. Returns for how many it has given up waiting. */
-    private long sendOver(final BadPath path, final RingUnderTest ring, final Histogram delays)
-            throws IOException, InterruptedException {
-        ring.members().forEach(member -> member.send((member.node() == 1 ? LONG_PROBES : SHORT_PROBES) + seconds));
-        path.inflict(ring.hosts(), ring.setting().nodes(), seconds);
+    private static long addDelays(final RingUnderTest ring, final Histogram delays) throws InterruptedException {
         long late = 0;
         for (final NodeProcess member : ring.members()) {
             final NodeProcess.Line probed = member.await("PROBED", 0);

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Network namespaces, one for each node, and one with the switches that join them; no packet leaves them. Needs root
@@ -165,6 +167,17 @@ public final class Namespaces implements Hosts {
     /** Gives the switch port of a node this queueing discipline of tc. */
     public void setQueue(final int node, final String discipline) {
         setQueue(port(0, node), discipline);
+    }
+
+    /** The share of its packets that the present queue of a node's switch port has dropped, in percent. */
+    public double droppedPercent(final int node) throws InterruptedException {
+        final String text = Commands.run(
+                        List.of("tc", "-s", "-n", name + "-sw", "qdisc", "show", "dev", port(0, node)), Path.of("."))
+                .text();
+        final Matcher counts = Pattern.compile("(\\d+) pkt \\(dropped (\\d+)").matcher(text);
+        ScenarioFailure.unless(counts.find(), "tc shows no counts: " + text);
+        final double dropped = Long.parseLong(counts.group(2));
+        return 100 * dropped / Math.max(1, dropped + Long.parseLong(counts.group(1)));
     }
 
     private void setQueue(final String port, final String discipline) {
