@@ -27,6 +27,8 @@ enum BadPath {
     /** The time that iperf3 gets to begin listening. */
     private static final long SETUP_MS = 500;
 
+    private static final int SPARE_S = 60;
+
     private final String description;
     private final String queue;
     private final String crossTraffic;
@@ -57,7 +59,9 @@ enum BadPath {
             }
             set(hosts, node, true);
             if (!crossTraffic.isEmpty()) {
-                started.add(start(hosts, 1, "iperf3 --time 0 --client " + hosts.address(node) + " " + crossTraffic));
+                // The time limit ends the traffic even if this process is killed.
+                final String client = "iperf3 --time " + (seconds + SPARE_S) + " --client " + hosts.address(node);
+                started.add(start(hosts, 1, client + " " + crossTraffic));
             }
             TimeUnit.SECONDS.sleep(seconds);
             ScenarioFailure.unless(started.stream().allMatch(Process::isAlive), "iperf3 has ended too early");
