@@ -119,7 +119,11 @@ final class SimulatedTopicTest {
         assertThat(read(client, From.after(first))).containsExactly("gap", "c", "d");
 
         cluster.start(1).awaitOneRing();
-        cluster.await(open(1, DURABLE.withMaxEvents(1)).lastPlace(), A_WHILE);
+        final Topic<String> stricter = open(1, DURABLE.withMaxEvents(1));
+        cluster.await(stricter.lastPlace(), A_WHILE);
+        // A subscription starts from its node's replica, which may be a moment behind until it has answered a call.
+        assertThat(read(stricter, From.oldest())).containsExactly("d");
+        cluster.await(client.lastPlace(), A_WHILE);
         assertThat(read(client, From.oldest())).containsExactly("d");
     }
 
