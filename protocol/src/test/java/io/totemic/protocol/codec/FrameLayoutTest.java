@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
+import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -318,6 +319,7 @@ class FrameLayoutTest {
         final byte[] token = Frames.encode(OrfToken.draft(NODE_1, RING)
                 .retransmitRequests(requests)
                 .vetoHops(3)
+                .congestion(new Congestion(1, 3, 0, new long[0]))
                 .build());
 
         assertThat(FrameLayout.longestWithoutData(3)).isEqualTo(token.length);

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
+import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TotemMessage;
 import java.util.Arrays;
@@ -108,6 +110,14 @@ class FrameProperties {
                 assertDecodesIfSane(truncated);
             } else if (length == frame.length - HIGH_CAPABILITIES_BYTES && hasHighCapabilities(message)) {
                 // Without its trailer it is a frame of an earlier build.
+                assertDecodesIfSane(truncated);
+            } else if (message instanceof OrfToken token
+                    && length
+                            == Frames.encode(token.edit()
+                                            .congestion(Congestion.NONE)
+                                            .build())
+                                    .length) {
+                // Without the mark of congestion it is a token of a clear ring.
                 assertDecodesIfSane(truncated);
             } else {
                 assertThat(Frames.check(truncated)).isNotNull();

@@ -29,17 +29,32 @@ final class FrameLimit {
     private int framePieces;
     private long clearFrames;
     private long clearSinceNs;
+    private boolean hasReceived;
     private boolean hasWarned;
     private long quietUntilNs = Long.MIN_VALUE;
 
     /** A frame that was missing or new has arrived. */
     void onFrame() {
         clearFrames++;
+        hasReceived = true;
     }
 
-    /** This node requests a frame that it has requested before. */
+    /** A missing piece has arrived. */
+    void onPiece() {
+        hasReceived = true;
+    }
+
+    /**
+     * This node requests a frame that it has requested before. If nothing has arrived since the last time, the path
+     * is cut, and shorter frames would only slow the other members.
+     */
     void onRepeatedRequest(final long nowNs) {
-        framePieces = framePieces == 0 ? Congestion.FRAME_PIECES_MAX : Math.max(1, framePieces / 2);
+        if (framePieces == 0) {
+            framePieces = Congestion.FRAME_PIECES_MAX;
+        } else if (hasReceived) {
+            framePieces = Math.max(1, framePieces / 2);
+        }
+        hasReceived = false;
         clearFrames = 0;
         clearSinceNs = nowNs;
     }

@@ -91,6 +91,9 @@ public record TokenArrival(
         // After an accelerated token, frames of the last rotation may still be on their way.
         final int expected = settings.flow().acceleratedWindow() == 0 ? token.seq() : frames.lastTokenHighSeq;
         frames.lastTokenHighSeq = token.seq();
+        if (hasNewPieces) {
+            limit.onPiece();
+        }
         limit.onToken(nowNs);
         if (frames.requests.add(requests, expected, token.congestion().isPresent(), nowNs)
                 && frames.congestionHops > 0) {

@@ -27,6 +27,7 @@ class PiecesTest {
     private static final int PIECES = 20;
 
     private TrackerDriver driver = installed(Capabilities.OWN);
+    private int nextPiece;
 
     private static TrackerDriver installed(final Capabilities capabilities) {
         final RecoveryPlan plan = new RecoveryPlan(
@@ -58,6 +59,14 @@ class PiecesTest {
         }
     }
 
+    /** Each request for frame 1 brings one piece. */
+    private void repairSlowly(final int requests) {
+        for (int request = 0; request < requests; request++) {
+            driver.receive(Piece.of(longFrame(1), nextPiece++));
+            missFrames(1, 1, Congestion.NONE);
+        }
+    }
+
     @Test
     void shouldHalveTheLimitForEachRequestButTheFirst() {
         missFrames(1, 1, Congestion.NONE);
@@ -65,9 +74,16 @@ class PiecesTest {
         assertThat(mark().isPresent()).isFalse();
 
         for (final int expected : List.of(16, 8, 4, 2, 1, 1)) {
-            missFrames(1, 1, Congestion.NONE);
+            repairSlowly(1);
             assertThat(mark().framePieces()).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void shouldNotShortenFramesFurtherForACutPath() {
+        missFrames(1, 6, Congestion.NONE);
+
+        assertThat(mark().framePieces()).isEqualTo(Congestion.FRAME_PIECES_MAX);
     }
 
     @Test
@@ -81,7 +97,7 @@ class PiecesTest {
 
     @Test
     void shouldDoubleTheLimitAfterClearFramesOrAClearTime() {
-        missFrames(1, 4, Congestion.NONE);
+        repairSlowly(4);
         for (int seq = 1; seq <= FrameLimit.CLEAR_FRAMES; seq++) {
             driver.receive(seq);
         }
@@ -166,7 +182,10 @@ class PiecesTest {
 
     @Test
     void shouldSpeakOfCongestionOnlyIfPiecesArrive() {
-        missFrames(1, 5, Congestion.NONE);
+        for (int seq = 2; seq <= 6; seq++) {
+            driver.receive(seq);
+            missFrames(seq, 1, Congestion.NONE);
+        }
         assertThat(driver.visit(driver.token(1, 0))).doesNotContain("congested");
 
         driver.receive(Piece.of(longFrame(1), 0));

@@ -308,12 +308,12 @@ class HealthCheckTest {
                 final Effects<HealthEffect> effects = new Effects<>();
                 check.onRing(outline(node), nowMs * MS);
                 check.onTime(nowMs * MS, effects);
-                effects.drainTo(effect -> apply(node, effect));
+                effects.drainTo(this::apply);
             });
         }
     }
 
-    private void apply(final NodeId node, final HealthEffect effect) {
+    private void apply(final HealthEffect effect) {
         if (effect instanceof HealthEffect.Send send) {
             for (final NodeId peer : send.peers()) {
                 final long delayMs = delayMs(peer, send.beacon());
