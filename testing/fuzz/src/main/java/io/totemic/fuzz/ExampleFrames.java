@@ -15,12 +15,14 @@ import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.RegularMessageCodec;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
@@ -105,7 +107,12 @@ final class ExampleFrames {
                         3,
                         2,
                         List.of(new Nodelist.Entry(ONE, "10.0.0.1", "a"), new Nodelist.Entry(THREE, "10.0.0.3", "")),
-                        ClusterId.NONE));
+                        ClusterId.NONE),
+                Piece.of(data.withPayload(new byte[Piece.BYTES + 5]), 1),
+                OrfToken.draft(ONE, RING)
+                        .retransmitRequests(4, 6)
+                        .congestion(new Congestion(2, 3, 1, new long[] {5, Piece.ALL}))
+                        .build());
     }
 
     static List<byte[]> bytes() {

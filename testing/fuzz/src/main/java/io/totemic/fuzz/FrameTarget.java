@@ -15,7 +15,7 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Frames of all six kinds, in both byte orders. A frame that passes the sanity check can be decoded, and means the same
+ * Frames of all kinds, in both byte orders. A frame that passes the sanity check can be decoded, and means the same
  * when it is encoded again.
  */
 final class FrameTarget implements FuzzTarget {
