@@ -4,10 +4,12 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.config.ClusterConfig;
 import io.totemic.membership.core.MembershipSettings;
 import io.totemic.protocol.Capabilities;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.settings.NodeSettings;
+import io.totemic.totem.core.FlowLimits;
 import io.totemic.totem.core.TotemSettings;
 
 /** Copies of settings with changes that only the simulator makes. */
@@ -32,6 +34,23 @@ final class ChangedSettings {
                 node.membership(),
                 new TotemSettings(totem.self(), totem.timers(), totem.flow(), totem.loss(), initialSeq, mayWrap),
                 node.quorum());
+    }
+
+    /** The settings of a process that reads this file. Unlike a reload, a start can change the length of frames. */
+    static NodeSettings startedWith(final NodeSettings node, final ClusterConfig file) {
+        final NodeSettings changed = node.changedTo(file);
+        final TotemSettings totem = changed.totem();
+        final FlowLimits flow = NodeSettings.of(file, totem.self(), SimulatedConfig.frameBytes(file))
+                .totem()
+                .flow();
+        return flow.maxPayloadBytes() == totem.flow().maxPayloadBytes()
+                ? changed
+                : copy(
+                        changed,
+                        changed.membership(),
+                        new TotemSettings(
+                                totem.self(), totem.timers(), flow, totem.loss(), totem.initialSeq(), totem.mayWrap()),
+                        changed.quorum());
     }
 
     static NodeSettings with(final NodeSettings node, final Capabilities capabilities) {

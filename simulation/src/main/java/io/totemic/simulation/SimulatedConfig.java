@@ -28,6 +28,7 @@ final class SimulatedConfig {
     private static final String DEVICE = Scenario.QUORUM + "device.";
 
     private static final String TOTEMIC = "totemic.";
+    private static final int DEFAULT_NETMTU_BYTES = 29_620;
 
     private SimulatedConfig() {}
 
@@ -120,7 +121,7 @@ final class SimulatedConfig {
     /** The settings of each node. The sequences of each ring begin after {@code initialSeq}. */
     static List<NodeSettings> nodeSettings(final ClusterConfig config, final CpgSettings groups, final int initialSeq) {
         return config.nodeList().nodeIds().stream()
-                .map(node -> NodeSettings.of(config, node, SimulatedNode.MAX_FRAME_BYTES))
+                .map(node -> NodeSettings.of(config, node, frameBytes(config)))
                 .map(settings ->
                         ChangedSettings.wrappingBehind(settings, initialSeq).with(groups))
                 .toList();
@@ -165,5 +166,11 @@ final class SimulatedConfig {
         return TimeUnit.MILLISECONDS.toNanos(
                         totem.tokenMs() + totem.mergeMs() + (long) nodes * (totem.consensusMs() + totem.tokenMs()))
                 + DRAIN_NS;
+    }
+
+    /** With the default length, hardly a run would fragment a message, so one packet takes its place. */
+    static int frameBytes(final ClusterConfig config) {
+        final int netmtu = config.totem().netmtuBytes();
+        return netmtu == 0 || netmtu == DEFAULT_NETMTU_BYTES ? SimulatedNode.MAX_FRAME_BYTES : netmtu;
     }
 }

@@ -360,7 +360,7 @@ final class SimulatedNodes {
     private static NodeSettings settingsOf(final Place place) {
         final NodeSettings read = place.host == null
                 ? ChangedSettings.with(place.settings, place.file.quorum())
-                : place.settings.changedTo(place.host.config());
+                : ChangedSettings.startedWith(place.settings, place.host.config());
         final NodeSettings settings = ChangedSettings.with(read, place.capabilities);
         return settings.protection().isPresent() || place.keys.isEncryptionWritten()
                 ? settings.with(place.keys.protection())

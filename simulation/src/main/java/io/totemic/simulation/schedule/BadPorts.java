@@ -11,6 +11,9 @@ import java.util.SplittableRandom;
 @InternalApi
 public final class BadPorts {
 
+    /** A {@code netmtu} of twenty packets. Without one of their own, simulated nodes send frames of one packet. */
+    public static final String LONG_FRAMES = "28800";
+
     private static final int KIB = 1024;
 
     private BadPorts() {}

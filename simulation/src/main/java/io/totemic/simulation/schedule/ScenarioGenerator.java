@@ -119,6 +119,9 @@ final class ScenarioGenerator {
             letJoinsWait(totem);
             letSomebodyAttack(totem);
         }
+        if (profile.weights().containsKey(FaultKind.CONGESTION)) {
+            totem.put("netmtu", BadPorts.LONG_FRAMES);
+        }
         if (profile.hasMissingLinks()) {
             cutLinks();
         }

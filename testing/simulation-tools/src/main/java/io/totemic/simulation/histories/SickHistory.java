@@ -15,6 +15,7 @@ import io.totemic.simulation.NodeView;
 import io.totemic.simulation.faults.Sickness;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.BadPorts;
 import io.totemic.simulation.schedule.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,6 +101,9 @@ final class SickHistory implements History {
         }
         if (hasDefaultTimers) {
             keys.putAll(Map.of("token", "3000", "token_coefficient", "650"));
+        }
+        if (hasDefaultTimers && !hasSilence) {
+            keys.put("netmtu", BadPorts.LONG_FRAMES);
         }
         config = new ClusterSettings(cluster.all().size(), keys, false).cluster();
         cluster.all().forEach(node -> cluster.host(node.value()).edit(config));

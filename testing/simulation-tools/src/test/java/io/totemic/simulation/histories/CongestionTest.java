@@ -18,6 +18,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.BadPorts;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.PortConditions;
@@ -32,6 +33,7 @@ class CongestionTest {
 
     private static final String TOKEN = "token: 3000";
     private static final String COEFFICIENT = "token_coefficient: 650";
+    private static final String LONG_FRAMES = "netmtu: " + BadPorts.LONG_FRAMES;
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final String LONG_VALUE = "x".repeat(100_000);
 
@@ -71,7 +73,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 3,
             seeds = 5,
-            totem = {TOKEN, COEFFICIENT})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES})
     void shouldCarryLongWritesToThreeNodes(final SimulatedCluster given) {
         start(given);
         expectLongWritesOnOneRing();
@@ -80,7 +82,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 2,
             seeds = 5,
-            totem = {TOKEN, COEFFICIENT})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES})
     void shouldKeepTwoNodesTogether(final SimulatedCluster given) {
         start(given);
         expectLongWritesOnOneRing();
@@ -89,7 +91,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 3,
             seeds = 5,
-            totem = {TOKEN, COEFFICIENT})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES})
     void shouldAdmitANodeAndSendItTheState(final SimulatedCluster given) {
         start(given);
         cluster.kill(3).awaitRing(MINUTE, 1, 2);
@@ -105,7 +107,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 3,
             seeds = 5,
-            totem = {TOKEN, COEFFICIENT})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES})
     void shouldRecoverLongFrames(final SimulatedCluster given) {
         start(given);
         cluster.act(
@@ -124,7 +126,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 3,
             seeds = 1,
-            totem = {TOKEN, COEFFICIENT})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES})
     void shouldReturnToLongFramesWhenThePortIsClear(final SimulatedCluster given) {
         start(given);
         final Duration before = timeOfABulkWrite();
@@ -140,7 +142,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 3,
             seeds = 1,
-            totem = {TOKEN, COEFFICIENT})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES})
     void shouldNotCallANodeSickForAPolicerThatCutsEveryBurst(final SimulatedCluster given) {
         start(given);
 
@@ -160,7 +162,7 @@ class CongestionTest {
     @SimulatedTest(
             nodes = 3,
             seeds = 1,
-            totem = {TOKEN, COEFFICIENT, "totemic.exclude_sick: no"})
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES, "totemic.exclude_sick: no"})
     void shouldOnlyNameANodeThatReceivesNoDataIfExclusionIsOff(final SimulatedCluster given) {
         start(given);
         cluster.act(
