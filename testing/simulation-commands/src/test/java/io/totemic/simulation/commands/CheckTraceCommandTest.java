@@ -64,7 +64,7 @@ final class CheckTraceCommandTest {
     void shouldFailWhenAFrameIsMissing() throws IOException {
         final List<String> lines = new ArrayList<>(Files.readAllLines(files.get(1)));
         lines.remove(lines.stream()
-                .filter(line -> line.contains(" delivered "))
+                .filter(line -> line.matches(".* delivered \\S+ 2 .*"))
                 .findFirst()
                 .orElseThrow());
         Files.write(files.get(1), lines);
