@@ -64,13 +64,13 @@ final class CheckTraceCommandTest {
     void shouldFailWhenAFrameIsMissing() throws IOException {
         final List<String> lines = new ArrayList<>(Files.readAllLines(files.get(1)));
         lines.remove(lines.stream()
-                .filter(line -> line.matches(".* delivered \\S+ 2 .*"))
+                .filter(line -> line.contains(" delivered "))
                 .findFirst()
                 .orElseThrow());
         Files.write(files.get(1), lines);
 
         assertThat(check()).isEqualTo(ExitStatus.FAILED);
-        assertThat(out.toString()).contains("E3 SelfDelivery: 2#1 never delivered its own ");
+        assertThat(out.toString()).contains("E6d NoHoles: 2#1 delivered ");
     }
 
     @Test
