@@ -45,6 +45,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
 
     private final SimulatedScheduling scheduling;
     private final Failures failures;
+    private final LogLabels labels = new LogLabels();
     private final Map<String, Owner> byActor = new HashMap<>();
     // Only for look-ups, since its order differs between runs.
     private final IdentityHashMap<ActorSystem, Owner> bySystem = new IdentityHashMap<>();
@@ -136,7 +137,11 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
             blocked.put(task, owner.node());
             return true;
         }
-        if (owner == null || owner.node().pauseLeftNs() <= 0) {
+        if (owner == null) {
+            return false;
+        }
+        if (owner.node().pauseLeftNs() <= 0) {
+            labels.begin(owner.node().process().node(), scheduling.nowNs());
             return false;
         }
         List<Runnable> waiting = held.get(owner.node());
@@ -174,6 +179,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
 
     @Override
     public void ran(final Runnable task) {
+        labels.end();
         final Owner owner = ownerOf(task);
         if (owner == null || owner.isProtocolActor()) {
             return;

@@ -6,6 +6,9 @@ package io.totemic.simulation.commands;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.ConsoleAppender;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.simulation.histories.Histories;
 import io.totemic.simulation.histories.HistoryKind;
@@ -72,8 +75,11 @@ final class HistoriesCommand implements Callable<Integer> {
         if (seeds < 1) {
             throw new ParameterException(specification.commandLine(), "--seeds is " + seeds + ", must be at least 1");
         }
-        if (!isLogged) {
-            ((Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)).setLevel(Level.OFF);
+        final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+        if (isLogged) {
+            logInVirtualTime(root);
+        } else {
+            root.setLevel(Level.OFF);
         }
         final long beganNs = System.nanoTime();
         final OptionalInt fixed = nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
@@ -92,6 +98,19 @@ final class HistoriesCommand implements Callable<Integer> {
         }
         BranchReport.ofThisJvm().print(specification.commandLine().getOut());
         return failed == 0 ? ExitStatus.OK : ExitStatus.FAILED;
+    }
+
+    private static void logInVirtualTime(final Logger root) {
+        final PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        encoder.setContext(root.getLoggerContext());
+        encoder.setPattern("%11X{simulatedTime:-?} node %X{simulatedNode:-?} %-5level %logger{0} %msg%n");
+        encoder.start();
+        final ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        console.setContext(root.getLoggerContext());
+        console.setEncoder(encoder);
+        console.start();
+        root.detachAndStopAllAppenders();
+        root.addAppender(console);
     }
 
     private double quantile(final double share) {
