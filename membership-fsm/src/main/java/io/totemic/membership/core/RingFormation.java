@@ -279,7 +279,7 @@ final class RingFormation {
             exclude(NodeSet.of(join.sender()));
             return;
         }
-        if (join.failedList().contains(self()) && installedMembers.contains(join.sender()) && judgesByProgress()) {
+        if (join.failedList().contains(self()) && mayBeBelievedAgainst(join.sender())) {
             // Differs from Corosync. This node now excludes its accuser, and a member that heard of that before it
             // heard the accusation would give up the healthy one of the two.
             joins.holdBack(nowNs);
@@ -292,6 +292,16 @@ final class RingFormation {
         }
         // Nodes that know nothing of a sick node would bring it along.
         exclude(exclusions.unfit().and(sets.procList()).minus(installedMembers));
+    }
+
+    /**
+     * Whether other nodes may count both this node and its accuser as members, and so adopt the failed list of either.
+     * A node that is alone cannot tell, since they may not have noticed yet that it has restarted or left their ring.
+     */
+    private boolean mayBeBelievedAgainst(final NodeId accuser) {
+        return installedMembers.size() <= 1
+                ? capabilities().has(Capability.BEACONS)
+                : installedMembers.contains(accuser) && judgesByProgress();
     }
 
     /**

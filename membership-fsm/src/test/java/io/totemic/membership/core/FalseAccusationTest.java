@@ -7,6 +7,7 @@ package io.totemic.membership.core;
 import static io.totemic.membership.core.FsmDriver.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeSet;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,19 @@ final class FalseAccusationTest {
     void shouldBelieveTheAccuserIfNoMajorityAnswersWell() {
         assertThat(failedWith(nodes(1, 2))).isEqualTo(nodes(2));
         assertThat(failedWith(NodeSet.EMPTY)).isEqualTo(nodes(2));
+    }
+
+    /** The others may still take the restarted node for a member, and would give up its healthy accuser. */
+    @Test
+    void shouldLetTheOthersHearAnAccusationBeforeARestartedNodeAnswersIt() {
+        final FsmDriver restarted = new FsmDriver(2, Capabilities.OWN);
+        restarted.start(0);
+
+        assertThat(restarted.join(5, FsmDriver.CONFIGURED, nodes(2)))
+                .noneMatch(MembershipEffect.SendJoin.class::isInstance);
+        assertThat(restarted.after(restarted.fsm.nextDeadlineNs() - restarted.nowNs))
+                .anyMatch(effect -> effect instanceof MembershipEffect.SendJoin sent
+                        && sent.join().failedList().equals(nodes(5)));
     }
 
     private static NodeSet failedWith(final NodeSet witnesses) {

@@ -152,6 +152,12 @@ class SickHistoryTest {
         assertThat(violationsOf(565431681422L, 1)).isEmpty();
     }
 
+    /** Only one member acted on the last will, and the others believed the new process when it accused that member. */
+    @Test
+    void shouldKeepTheMemberThatFirstNoticesAQuickRestart() {
+        assertThat(violationsOf(920060036493L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
