@@ -27,6 +27,7 @@ import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.lease.FilePromiseStore;
 import io.totemic.quorum.lease.PromiseStore;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.totem.keys.FileKeyStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,9 +53,6 @@ public record StoredState(
         LifeStore lives,
         PromiseStore promises) {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
-
-    /** Lower sequences were counted from 0, by Corosync. They stay low, for clients that keep only 32 bits. */
-    private static final long FIRST_SEQUENCE_BY_CLOCK = 1L << 32;
 
     /**
      * Opens the files of this node. Blocks.
@@ -197,7 +195,9 @@ public record StoredState(
                         .mapToLong(LifeStore.Life::ringSeq)
                         .filter(seq -> seq != 0)
                         .reduce(file.load(), RingId::youngerSeq);
-                return stored < FIRST_SEQUENCE_BY_CLOCK ? stored : Math.max(stored, timeOfDayMs.getAsLong());
+                return stored < RingCalendar.FIRST_SEQUENCE_BY_CLOCK
+                        ? stored
+                        : Math.max(stored, timeOfDayMs.getAsLong());
             }
 
             @Override

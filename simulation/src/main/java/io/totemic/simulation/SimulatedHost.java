@@ -7,6 +7,7 @@ package io.totemic.simulation;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.NodeId;
@@ -16,6 +17,8 @@ import io.totemic.storage.StoredState;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -96,6 +99,17 @@ public final class SimulatedHost {
                 files.contents().put(name, content.clone());
             }
         });
+    }
+
+    /** Stores the ring sequence that Corosync has left on this host. Call it before the first start. */
+    public void inheritRingSeq(final long seq) {
+        files.contents()
+                .put(
+                        FileRingIdStore.fileOf(files, node).name(),
+                        ByteBuffer.allocate(Long.BYTES)
+                                .order(ByteOrder.LITTLE_ENDIAN)
+                                .putLong(seq)
+                                .array());
     }
 
     /** Lets all writes to the state directory fail until the cluster is healed. */

@@ -151,6 +151,11 @@ public final class LeaseKeeper {
         final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
         if (count.countedBy().hasProvider()) {
             environment.calendar().onRoster(status.verdict().isQuorate() && count.isRosterChanging());
+            if (status.verdict().isQuorate()) {
+                environment
+                        .calendar()
+                        .onRosterNumber(status.ringId(), status.roster().number());
+            }
             environment
                     .calendar()
                     .onVerdict(

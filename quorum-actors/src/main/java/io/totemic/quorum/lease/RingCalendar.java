@@ -19,6 +19,9 @@ import java.util.function.LongSupplier;
  * <p>Written by the ring loop, and read from any thread. Source: {@code docs/decisions/0125-numbers-never-repeat.md}.
  */
 public final class RingCalendar {
+    /** Lower sequences were counted from 0, by Corosync. A start keeps them low, for clients that have only 32 bits. */
+    public static final long FIRST_SEQUENCE_BY_CLOCK = 1L << 32;
+
     /** A quorum device may take this long to vote for the ring that was formed on request. */
     private static final long VOTE_WITHIN_MS = 60_000;
 
@@ -73,6 +76,20 @@ public final class RingCalendar {
         final boolean isFirstVote =
                 !ring.equals(lastQuorateRing) && ring.seq() > leastSeq && seqOfNow() - leastSeq <= VOTE_WITHIN_MS;
         return !wasQuorate && !isFirstVote;
+    }
+
+    /**
+     * The ring has quorum by the roster with this number. After any change of the roster, nodes may have been given
+     * up before this node started. A start usually takes the sequence to the time of day, but not one of Corosync's.
+     */
+    void onRosterNumber(final RingId ring, final long number) {
+        if (number > 1 && !isByClock(ring.seq()) && !isByClock(leastSeq) && isByClock(seqOfNow())) {
+            leastSeq = seqOfNow();
+        }
+    }
+
+    private static boolean isByClock(final long seq) {
+        return Long.compareUnsigned(seq, FIRST_SEQUENCE_BY_CLOCK) >= 0;
     }
 
     /** Says whether the members of the current ring are storing a change of the roster. */

@@ -52,6 +52,21 @@ final class RingCalendarTest {
     }
 
     @Test
+    void shouldLeaveTheSequencesOfCorosyncOnceTheRosterHasChanged() {
+        nowMs = 2 * RingCalendar.FIRST_SEQUENCE_BY_CLOCK;
+        final long changedMs = nowMs;
+        calendar.onRosterNumber(new RingId(NodeId.of(3), 8), 1);
+        calendar.onRosterNumber(new RingId(NodeId.of(3), nowMs - 1_000), 2);
+        assertThat(calendar.leastSeq()).isZero();
+
+        calendar.onRosterNumber(new RingId(NodeId.of(3), 8), 2);
+        nowMs += 1_000;
+        calendar.onRosterNumber(new RingId(NodeId.of(3), 12), 2);
+
+        assertThat(calendar.leastSeq()).isEqualTo(changedMs);
+    }
+
+    @Test
     void shouldDemandALaterRingWhenAQuorateRingBecomesPrimary() {
         final long first = decide(8, ALONE, 2, "quorate");
         decide(first + 4, ALONE, 2, "quorate");

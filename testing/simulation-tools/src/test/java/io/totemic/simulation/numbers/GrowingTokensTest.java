@@ -8,6 +8,7 @@ import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.TotemicClient;
+import io.totemic.config.ClusterConfig;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
@@ -16,6 +17,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
+import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.ServicePerNode;
@@ -33,6 +35,23 @@ final class GrowingTokensTest {
     private static final Seeds THREE = Seeds.ofNodes(3).count(1).totem("totemic.silence", "900");
     private static final Seeds TWO =
             Seeds.ofNodes(2).count(1).totem("quorum.two_node", "1").totem("quorum.wait_for_all", "0");
+
+    private static final String ONLY_NODE_THREE = """
+            totem {
+              version: 2
+              cluster_name: %s
+              secauth: off
+            }
+            quorum {
+              provider: corosync_votequorum
+            }
+            nodelist {
+              node {
+                nodeid: 3
+                ring0_addr: 127.0.0.3
+              }
+            }
+            """;
 
     private static Place grant(final SimulatedCluster cluster, final Locks locks) {
         final Locks.Held held =
@@ -89,6 +108,29 @@ final class GrowingTokensTest {
             cluster.crash(1, 2).await(cluster.totemic(3).quorum().setExpectedVotes(1), LONG);
 
             assertThat(cluster.runFor(Duration.ofSeconds(5)).view(3).ringId()).isEqualTo(before);
+            assertThat(grant(cluster, Locks.open(cluster.totemic(3), "locks"))).isGreaterThan(ofLost);
+        });
+    }
+
+    @Test
+    void shouldGrantGreaterTokenIfASurvivorWithSequencesOfCorosyncRestartsBeforeItOpensAState() {
+        THREE.check(cluster -> {
+            cluster.all().forEach(node -> cluster.host(node.value()).inheritRingSeq(40));
+            cluster.start().awaitOneRing();
+            // Each restart skips some hundred sequences, so the lost nodes need more restarts than the survivor.
+            for (int restarts = 0; restarts < 3; restarts++) {
+                leaveNodeThreeBehind(cluster);
+            }
+            final Place ofLost = grant(cluster.awaitRing(LONG, 1, 2), Locks.open(cluster.totemic(1), "locks"));
+            cluster.crash(1, 2).await(cluster.totemic(3).quorum().setExpectedVotes(1), LONG);
+            cluster.host(3)
+                    .edit(ClusterConfig.fromText(ONLY_NODE_THREE.formatted(
+                            cluster.host(3).config().totem().clusterName())));
+            cluster.await(cluster.totemic(3).services().reload(), LONG);
+
+            cluster.runFor(Duration.ofSeconds(5)).kill(3).start(3).awaitRing(LONG, 3);
+
+            assertThat(cluster.view(3).ringId().seq()).isLessThan(RingCalendar.FIRST_SEQUENCE_BY_CLOCK);
             assertThat(grant(cluster, Locks.open(cluster.totemic(3), "locks"))).isGreaterThan(ofLost);
         });
     }
