@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 /** One run of a whole application through a few faults and procedures, all drawn from the seed of its cluster. */
 public final class ApplicationRun {
     private static final int EPISODES = 3;
+    private static final long LAST_RING_OF_COROSYNC = 40;
     private static final Duration CALM_MAX = Duration.ofMillis(1_500);
 
     private final Surroundings surroundings;
@@ -34,7 +35,7 @@ public final class ApplicationRun {
         }
         this.surroundings = surroundings;
         final SplittableRandom random = cluster.random().split();
-        final Setup setup = Setup.drawn(cluster.all(), random);
+        final Setup setup = Setup.drawn(cluster.all(), cluster.seed(), random);
         findings = new Findings(cluster);
         stage = new Stage(
                 cluster,
@@ -106,12 +107,19 @@ public final class ApplicationRun {
         cluster.beginRingsBehind(setup.initialSeq());
         if (setup.isEncrypted()) {
             cluster.encrypt();
+        } else if (setup.mayEncryptLater()) {
+            cluster.allowEncryption();
         }
         for (final NodeId host : cluster.all()) {
             cluster.host(host.value())
                     .drift(Application.DRIFT_MAX_PER_MILLE * stage.random().nextInt(2));
+            if (setup.followsCorosync()) {
+                cluster.host(host.value()).inheritRingSeq(LAST_RING_OF_COROSYNC);
+            }
             if (setup.isOlderBuild()) {
-                final Capabilities newest = Capabilities.NONE.plus(Capability.JOINT_GUARANTEES.number());
+                final Capabilities newest = Capabilities.NONE
+                        .plus(Capability.JOINT_GUARANTEES.number())
+                        .plus(Capability.BUSY_NETWORKS.number());
                 cluster.act(new Action.Build(host, Capabilities.OWN.minus(newest)));
             }
         }

@@ -29,6 +29,7 @@ final class Episodes {
             new Choice("loss of most hosts", 10, false, new Disaster()),
             new Choice("backup and restore", 3, false, new Restore()),
             new Choice("change of key", 12, true, new Rekeying()),
+            new Choice("encryption turned on", 12, true, new Encrypting()),
             new Choice("destroy and create again", 4, true, new Recreation()),
             new Choice("change of a timeout", 4, false, new Retiming()),
             new Choice("locks opened again", 3, true, new Reopening()),

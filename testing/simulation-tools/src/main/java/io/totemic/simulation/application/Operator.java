@@ -121,12 +121,17 @@ final class Operator {
             stage.findings().tell("the disk of node " + slow + " hangs for a while");
             stage.cluster().act(new Action.SlowDisk(slow, hang.toNanos()));
         }
-        final ReloadResult result =
-                repeat(() -> stage.totemic(node).services().reload(), ReloadResult.TryAgain.class::isInstance);
-        stage.findings().check(result instanceof ReloadResult.Made, () -> "Procedure: a reload ends with " + result);
+        reloadOn(node);
         // The nodes store the change a moment after they have applied their files.
         stage.cluster().runFor(STORING).act(new Action.SlowDisk(slow, 0));
         hosts.awaitWritesAtNextRepair(hang);
+    }
+
+    /** Reloads the files as they are. */
+    void reloadOn(final NodeId node) {
+        final ReloadResult result =
+                repeat(() -> stage.totemic(node).services().reload(), ReloadResult.TryAgain.class::isInstance);
+        stage.findings().check(result instanceof ReloadResult.Made, () -> "Procedure: a reload ends with " + result);
     }
 
     /** Gives a command again for as long as its answer asks for that. */

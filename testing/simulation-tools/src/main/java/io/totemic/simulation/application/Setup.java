@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * @param keepers the hosts that run a keeper in place of the application
  * @param busy the host, if any, that writes so often that it becomes the sequencer
  * @param initialSeq the seq behind which each ring begins; 0 for young rings
+ * @param mayEncryptLater whether the nodes begin without encryption, and a reload may turn it on
+ * @param followsCorosync whether the hosts have the low ring sequences that Corosync has left
  * @param isOlderBuild whether the nodes begin with the previous build, and are upgraded first
  * @param pause the mean time between two calls of one instance to one service
  */
@@ -28,6 +30,8 @@ record Setup(
         int initialSeq,
         boolean hasSmallBudget,
         boolean isEncrypted,
+        boolean mayEncryptLater,
+        boolean followsCorosync,
         boolean isOlderBuild,
         Duration pause) {
 
@@ -42,7 +46,8 @@ record Setup(
     /** Every ring of a run is equally old, and one of them must last long enough to carry the largest state. */
     private static final int FRAMES_FOR_A_FULL_BUDGET = 4_000;
 
-    static Setup drawn(final NodeSet hosts, final SplittableRandom random) {
+    /** What is taken from the seed itself uses no random number, and so leaves all other runs as they are. */
+    static Setup drawn(final NodeSet hosts, final long seed, final SplittableRandom random) {
         final NodeSet nodes =
                 hosts.size() > NODES_MIN && random.nextInt(3) > 0 ? hosts.minus(anyOf(hosts, random)) : hosts;
         final NodeSet keepers =
@@ -62,13 +67,16 @@ record Setup(
                     case 1, 2 -> -framesToWrap;
                     default -> 0;
                 };
+        final boolean isEncrypted = random.nextInt(6) == 0;
         return new Setup(
                 nodes,
                 keepers,
                 busy,
                 initialSeq,
                 hasSmallBudget,
-                random.nextInt(6) == 0,
+                isEncrypted,
+                !isEncrypted && Math.floorMod(seed, 5) == 2,
+                Math.floorMod(seed, 7) == 4,
                 random.nextInt(12) == 0,
                 Duration.ofMillis(random.nextBoolean() ? 1_000 : 2_500));
     }
@@ -93,6 +101,7 @@ record Setup(
                         initialSeq == 0 ? "" : "rings near " + (initialSeq > 0 ? "2^31" : "2^32"),
                         hasSmallBudget ? "a small budget" : "",
                         isEncrypted ? "encryption" : "",
+                        followsCorosync ? "sequences of Corosync" : "",
                         isOlderBuild ? "an older build" : "")
                 .filter(trait -> !trait.isEmpty())
                 .toList();

@@ -50,7 +50,7 @@ final class ApplicationHistory implements History {
 
     private ClusterConfig fileOf(final NodeSet nodes, final Duration consensusExtension) {
         return Replacement.fileOf(nodes.asList().stream().map(NodeId::value).toList())
-                .config(variation, consensusExtension);
+                .config(variation, consensusExtension, Variation.hasLongFrames(cluster.seed()));
     }
 
     @Override

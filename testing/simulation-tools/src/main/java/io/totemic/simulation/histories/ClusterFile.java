@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.AgreedRoster;
+import io.totemic.simulation.schedule.BadPorts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
@@ -63,9 +64,10 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
     }
 
     /** The same with a {@code consensus} that is so much longer than the default. */
-    ClusterConfig config(final Variation variation, final Duration consensusExtension) {
+    ClusterConfig config(final Variation variation, final Duration consensusExtension, final boolean hasLongFrames) {
         final long consensusMs = config(variation).totem().consensusMs() + consensusExtension.toMillis();
-        return config(variation, "consensus: " + consensusMs, "");
+        final String netmtu = hasLongFrames ? "\nnetmtu: " + BadPorts.LONG_FRAMES : "";
+        return config(variation, "consensus: " + consensusMs + netmtu, "");
     }
 
     /** The same with these lines in the section quorum. */

@@ -102,7 +102,7 @@ final class SickHistory implements History {
         if (hasDefaultTimers) {
             keys.putAll(Map.of("token", "3000", "token_coefficient", "650"));
         }
-        if (hasDefaultTimers && !hasSilence) {
+        if (hasDefaultTimers && (!hasSilence || Variation.hasLongFrames(cluster.seed()))) {
             keys.put("netmtu", BadPorts.LONG_FRAMES);
         }
         config = new ClusterSettings(cluster.all().size(), keys, false).cluster();

@@ -69,6 +69,11 @@ public record Variation(
                 random.nextBoolean() && free.contains(Setting.BLOCKED_REPLICAS));
     }
 
+    /** Whether the frames of this seed have twenty packets, in a history that congests ports. */
+    static boolean hasLongFrames(final long seed) {
+        return Math.floorMod(seed, 3) == 1;
+    }
+
     private static Set<Setting> settingsOf(final HistoryKind kind) {
         return switch (kind) {
             case SHARED_MAP, KEPT_MAP, KEPT_DURABLE, CALLERS -> EnumSet.allOf(Setting.class);
