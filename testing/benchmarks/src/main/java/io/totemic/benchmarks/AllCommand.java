@@ -91,7 +91,7 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
     @Option(
             names = "--baseline",
             paramLabel = "COMMIT",
-            description = "Another build for CLIENTS, EMBEDDED and DURABLE.")
+            description = "Another build, which takes the place of the other systems in CLIENTS, EMBEDDED and DURABLE.")
     private String commit;
 
     @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
@@ -129,8 +129,15 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
         switch (part) {
             case OUTAGES ->
                 runCommand(part, Commands.java(BenchProgram.MAIN_CLASS, "outages", "--table=" + file(part, ".md")));
-            case CLIENTS -> plot(compare(part, groups.clients(baseline())));
-            case EMBEDDED -> compare(part, groups.embedded(baseline()));
+            case CLIENTS -> {
+                final Samples samples =
+                        compare(part, baseline().map(groups::clientsBeside).orElseGet(groups::clients));
+                if (commit == null) {
+                    plot(samples);
+                }
+            }
+            case EMBEDDED ->
+                compare(part, baseline().map(groups::embeddedBeside).orElseGet(groups::embedded));
             case MAPS -> compare(part, maps.apply(3).inMemory());
             case DURABLE ->
                 compare(part, baseline().map(maps.apply(3)::durableBeside).orElseGet(() -> maps.apply(3)

@@ -16,7 +16,6 @@ import io.totemic.systemtests.harness.RingOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The sections of {@code bench all} that multicast to a group. */
@@ -33,6 +32,7 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
     private static final MeasuredCase MEDIUM = flood(1024);
     private static final MeasuredCase LARGE = flood(65_536);
     private static final MeasuredCase SINGLE = new MeasuredCase(MeasuredCase.Kind.BACK_TO_BACK, 64, LabOptions.NODES);
+    private static final List<MeasuredCase> USUAL = List.of(SMALL, MEDIUM, LARGE, SINGLE);
     private static final List<MeasuredCase> PACED = Stream.of(300, 1_000, 3_000, 10_000)
             .map(rate -> new MeasuredCase(MeasuredCase.Kind.PACED, 1024, rate))
             .toList();
@@ -41,24 +41,24 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
         return new MeasuredCase(MeasuredCase.Kind.THROUGHPUT, bytes, LabOptions.NODES);
     }
 
-    /** The same C program on Totemic and on Corosync; also on the build in {@code baseline}, if there is one. */
-    public Section clients(final Optional<Path> baseline) {
-        final List<MeasuredCase> cases = new ArrayList<>(List.of(SMALL, MEDIUM, LARGE, SINGLE));
+    /** The same C program on Totemic and on Corosync. */
+    public Section clients() {
+        final List<MeasuredCase> cases = new ArrayList<>(USUAL);
         cases.addAll(PACED);
-        final GroupEntrant.Plan plan =
-                new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, true, timing, report);
-        final List<Entrant> entrants = new ArrayList<>(daemons(plan));
-        baseline.ifPresent(home ->
-                entrants.add(new GroupEntrant(BASELINE, Contender.TOTEMIC_CPG, plan, hosts -> corosync(hosts, List.of())
-                        .servedBy(home))));
-        return new Section(entrants, samples -> {
-            final RivalTable table = allRows(new RivalTable().of(samples, TOTEMIC, COROSYNC))
-                    .cost("start of three nodes, s", GroupEntrant.START_S);
-            return baseline.isEmpty() ? table : allRows(table.of(samples, TOTEMIC, List.of(BASELINE)));
-        });
+        return new Section(
+                daemons(direct(cases, true)), samples -> allRows(new RivalTable().of(samples, TOTEMIC, COROSYNC))
+                        .cost("start of three nodes, s", GroupEntrant.START_S));
     }
 
-    /** The same over slow links. */
+    /** The same C program on this build and on the build in {@code home}. */
+    public Section clientsBeside(final Path home) {
+        final GroupEntrant.Plan plan = direct(USUAL, true);
+        return beside(daemon(plan), new GroupEntrant(BASELINE, Contender.TOTEMIC_CPG, plan, hosts -> corosync(
+                        hosts, List.of())
+                .servedBy(home)));
+    }
+
+    /** The same C program on Totemic and on Corosync, over slow links. */
     public Section delayedClients() {
         return new Section(
                 daemons(new GroupEntrant.Plan(
@@ -66,24 +66,34 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
                 samples -> latencies(rates(new RivalTable().of(samples, TOTEMIC, COROSYNC))));
     }
 
-    /** Applications in the JVMs of their nodes; also on the build in {@code baseline}, if there is one. */
-    public Section embedded(final Optional<Path> baseline) {
-        final List<MeasuredCase> cases = List.of(SMALL, MEDIUM, LARGE, SINGLE);
-        final GroupEntrant.Plan own =
-                new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, true, timing, report);
-        final GroupEntrant.Plan peer =
-                new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, false, timing, report);
-        final List<Entrant> entrants = new ArrayList<>(List.of(
-                new GroupEntrant(TOTEMIC, Contender.TOTEMIC, own, this::members),
-                new GroupEntrant(JGROUPS.get(0), Contender.JGROUPS_TCP, peer, this::jgroups),
-                new GroupEntrant(JGROUPS.get(1), Contender.JGROUPS_TCP, peer, hosts -> jgroups(hosts)
-                        .tuned())));
-        baseline.ifPresent(home -> entrants.add(new GroupEntrant(
-                BASELINE, Contender.TOTEMIC, own, hosts -> members(hosts).ofBuild(home))));
-        return new Section(entrants, samples -> {
-            final RivalTable table = messageRows(new RivalTable().of(samples, TOTEMIC, JGROUPS));
-            return baseline.isEmpty() ? table : allRows(table.of(samples, TOTEMIC, List.of(BASELINE)));
-        });
+    /** Applications in the JVMs of their nodes. */
+    public Section embedded() {
+        final GroupEntrant.Plan peer = direct(USUAL, false);
+        return new Section(
+                List.of(
+                        new GroupEntrant(TOTEMIC, Contender.TOTEMIC, direct(USUAL, true), this::members),
+                        new GroupEntrant(JGROUPS.get(0), Contender.JGROUPS_TCP, peer, this::jgroups),
+                        new GroupEntrant(JGROUPS.get(1), Contender.JGROUPS_TCP, peer, hosts -> jgroups(hosts)
+                                .tuned())),
+                samples -> messageRows(new RivalTable().of(samples, TOTEMIC, JGROUPS)));
+    }
+
+    /** The same applications on this build and on the build in {@code home}. */
+    public Section embeddedBeside(final Path home) {
+        final GroupEntrant.Plan plan = direct(USUAL, true);
+        return beside(
+                new GroupEntrant(TOTEMIC, Contender.TOTEMIC, plan, this::members),
+                new GroupEntrant(BASELINE, Contender.TOTEMIC, plan, hosts -> members(hosts)
+                        .ofBuild(home)));
+    }
+
+    private static Section beside(final Entrant own, final Entrant baseline) {
+        return new Section(
+                List.of(own, baseline), samples -> allRows(new RivalTable().of(samples, TOTEMIC, List.of(BASELINE))));
+    }
+
+    private GroupEntrant.Plan direct(final List<MeasuredCase> cases, final boolean hasIdleTime) {
+        return new GroupEntrant.Plan(Network.DIRECT, GroupEntrant.SETTING, cases, hasIdleTime, timing, report);
     }
 
     /**
@@ -103,10 +113,14 @@ public record GroupSections(Timing timing, Report report, RingOptions options) {
         return lines.toString();
     }
 
+    private Entrant daemon(final GroupEntrant.Plan plan) {
+        return new GroupEntrant(TOTEMIC, Contender.TOTEMIC_CPG, plan, hosts -> corosync(hosts, List.of())
+                .servedByTotemic());
+    }
+
     private List<Entrant> daemons(final GroupEntrant.Plan plan) {
         return List.of(
-                new GroupEntrant(TOTEMIC, Contender.TOTEMIC_CPG, plan, hosts -> corosync(hosts, List.of())
-                        .servedByTotemic()),
+                daemon(plan),
                 new GroupEntrant(COROSYNC.get(0), Contender.COROSYNC_KNET, plan, hosts -> corosync(hosts, List.of())),
                 new GroupEntrant(
                         COROSYNC.get(1), Contender.COROSYNC_KNET, plan, hosts -> corosync(hosts, LARGE_WINDOW)),
