@@ -65,6 +65,15 @@ record Evidence(
         return found.isEmpty() ? causeOfMissingData() : found;
     }
 
+    /** The suspects, or else the nodes that miss a message, unless most nodes do. May include this node. */
+    SortedMap<NodeId, Symptom> likelyCauses() {
+        final SortedMap<NodeId, Symptom> found = suspected();
+        if (found.isEmpty() && !ring.isMajority(NodeSet.copyOf(stuckAt.keySet()))) {
+            stuckAt.keySet().forEach(node -> found.put(node, Symptom.DATA_LOST));
+        }
+        return found;
+    }
+
     /**
      * If the members are a majority and all reach each other, the candidates from outside that miss a member, or that a
      * member misses. Otherwise a node that returns with a missing link could displace a member that is serving.

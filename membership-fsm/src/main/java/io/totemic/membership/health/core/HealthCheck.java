@@ -287,6 +287,10 @@ public final class HealthCheck {
                 // A minority that has a witness would only be guessing which end of a path is at fault.
                 exclusions.unfit().forEach(node -> sick.put(node, unfit.get(node)));
             }
+            if (sick.isEmpty() && !exclusions.excludesSick() && stalledNs(nowNs) >= timers.lastResortNs()) {
+                // Otherwise it is the ban that names a node whose beacons show no fault.
+                sick.putAll(evidence.likelyCauses());
+            }
         }
         sick.values().removeIf(symptom -> symptom == Symptom.SILENT);
         return sick;

@@ -148,8 +148,7 @@ class CongestionTest {
 
         cluster.congest(3, PortConditions.policer(20, 8 * 1024)).runFor(MINUTE);
 
-        assertThat(cluster.await(cluster.totemic(1).view(), MINUTE).membership().sickNodes())
-                .isEmpty();
+        assertThat(sickNodesOf(1)).isEmpty();
     }
 
     private Duration timeOfABulkWrite() {
@@ -170,7 +169,27 @@ class CongestionTest {
         cluster.act(new Action.Send(NodeId.of(1), 1, 100)).runFor(Duration.ofSeconds(30));
 
         cluster.expectMembers(cluster.all(), 1, 2, 3);
-        assertThat(cluster.await(cluster.totemic(1).view(), MINUTE).membership().sickNodes())
-                .containsExactly(new SickNode(NodeId.of(3), Symptom.DATA_LOST));
+        assertThat(sickNodesOf(1)).containsExactly(new SickNode(NodeId.of(3), Symptom.DATA_LOST));
+    }
+
+    /** Beacons show no fault here, and the survey rests while the ring stands still. */
+    @SimulatedTest(
+            nodes = 3,
+            seeds = 2,
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES, "totemic.exclude_sick: no"})
+    void shouldNameANodeThatLosesOnlyFullPacketsIfExclusionIsOff(final SimulatedCluster given) {
+        start(given);
+        final boolean isSender = cluster.seed() % 2 == 0;
+        cluster.loseLongData(isSender ? nodes(3) : nodes(1, 2), isSender ? nodes(1, 2) : nodes(3), 400);
+
+        cluster.act(new Action.Send(NodeId.of(isSender ? 3 : 1), 1, 1000)).runFor(Duration.ofSeconds(15));
+
+        cluster.expectMembers(cluster.all(), 1, 2, 3);
+        assertThat(sickNodesOf(1)).containsExactly(new SickNode(NodeId.of(3), Symptom.DATA_LOST));
+        assertThat(sickNodesOf(3)).isSubsetOf(sickNodesOf(1));
+    }
+
+    private List<SickNode> sickNodesOf(final int node) {
+        return cluster.await(cluster.totemic(node).view(), MINUTE).membership().sickNodes();
     }
 }
