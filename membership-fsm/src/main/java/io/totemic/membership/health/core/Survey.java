@@ -112,10 +112,14 @@ public final class Survey {
             longTrials++;
             out.add(trial(Beacon.Channel.DATA, List.of(), paddingBytes, nowNs));
         }
+        final int usualLosses = peers.values().stream()
+                .mapToInt(TriedPeer::tolerableLosses)
+                .max()
+                .orElse(0);
         final TreeMap<NodeId, Trial> reports = new TreeMap<>();
         for (final Beacon.Channel channel : Beacon.Channel.values()) {
             final List<Trial.Note> notes = peers.values().stream()
-                    .map(peer -> peer.note(channel, nowNs))
+                    .map(peer -> peer.note(channel, usualLosses, nowNs))
                     .toList();
             reports.put(self, trial(channel, notes, 0, nowNs));
             out.add(reports.get(self));

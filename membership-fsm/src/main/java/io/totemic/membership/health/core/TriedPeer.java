@@ -106,26 +106,49 @@ final class TriedPeer {
         }
     }
 
-    /** What to say of the peer in a trial on this stream. */
-    Trial.Note note(final Beacon.Channel channel, final long nowNs) {
+    /**
+     * What to say of the peer in a trial on this stream.
+     *
+     * @param usualLosses the most {@link #tolerableLosses} of any peer
+     */
+    Trial.Note note(final Beacon.Channel channel, final int usualLosses, final long nowNs) {
         final Stream stream = streams.get(channel);
         final long heldMs = stream.isHeard ? (nowNs - stream.receivedNs) / PeerHealth.NS_PER_MS : -1;
         return new Trial.Note(
-                node, stream.stampMs, heldMs > Integer.MAX_VALUE ? -1 : (int) heldMs, lostLongTrials() > 0, fault());
+                node,
+                stream.stampMs,
+                heldMs > Integer.MAX_VALUE ? -1 : (int) heldMs,
+                lostLongTrials() > 0,
+                fault(usualLosses));
     }
 
     private int lostLongTrials() {
         return streams.get(Beacon.Channel.DATA).isHeard ? announcedLongTrial - receivedLongTrial.orElseThrow() : 0;
     }
 
-    private Optional<Symptom> fault() {
+    /** How many of the last trials the worst stream has lost. */
+    private int losses() {
+        return streams.values().stream()
+                .mapToInt(stream -> Integer.bitCount(stream.losses))
+                .max()
+                .orElseThrow();
+    }
+
+    /** The same if that is too few to count as a fault, and otherwise 0. */
+    int tolerableLosses() {
+        return losses() < LOSSY ? losses() : 0;
+    }
+
+    private Optional<Symptom> fault(final int usualLosses) {
         for (final Map.Entry<Beacon.Channel, Stream> each : streams.entrySet()) {
             if (each.getValue().silentRounds > SILENT_ROUNDS_MAX) {
                 return Optional.of(PeerHealth.lossOn(each.getKey()));
             }
         }
-        if (streams.values().stream().anyMatch(stream -> Integer.bitCount(stream.losses) >= LOSSY)) {
-            return Optional.of(Symptom.LOSSY);
+        if (losses() >= LOSSY) {
+            // If another path is nearly as bad, the port of this node is busy. To report only the path that has passed
+            // the limit first would put half of the blame on a healthy peer.
+            return 2 * losses() > 3 * usualLosses ? Optional.of(Symptom.LOSSY) : Optional.empty();
         }
         return lostLongTrials() >= LONG_TRIALS_LOST_MAX ? Optional.of(Symptom.DATA_LOST) : Optional.empty();
     }

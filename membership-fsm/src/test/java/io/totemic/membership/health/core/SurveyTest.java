@@ -129,6 +129,18 @@ final class SurveyTest {
     }
 
     @Test
+    void shouldNotBlameTheSenderThatLosesALittleMoreThanAnotherAtABusyPort() {
+        isLost = (trial, target) ->
+                target.equals(THREE) && (trial.sender().equals(ONE) ? trial.round() % 5 < 2 : trial.round() % 3 == 0);
+        run(60);
+        isLost = (trial, target) -> target.equals(THREE) && trial.round() % 2 == 0;
+
+        run(32);
+
+        expectOnly(Symptom.LOSSY, THREE);
+    }
+
+    @Test
     void shouldRepeatALostLongTrialAndSlowDownOnceThePathIsKnownToFail() {
         isLost = (trial, target) -> trial.sender().equals(TWO) && trial.isLong();
         run(20);
