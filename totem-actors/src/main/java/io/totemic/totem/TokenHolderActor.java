@@ -35,6 +35,9 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
 
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
+    /** On a congested ring nearly every token has requests, and their lines would bury the warning that says why. */
+    private static final long BETWEEN_RETRANSMIT_LISTS_NS = 1_000_000_000L;
+
     private final RingTime time;
     private final TotemFrames frames;
     private final TokenHolder core;
@@ -43,6 +46,7 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
     private final RingProbe probe;
     private long tokenNs;
     private long leaseNs;
+    private long nextRetransmitListNs = Long.MIN_VALUE;
     private final Effects<HolderEffect> effects = new Effects<>();
     private ActorRef<MembershipActor.Command> membership;
     private ActorRef<TrackerCommand> tracker;
@@ -273,7 +277,8 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
 
     @Override
     public void logRetransmitList(final HolderEffect.LogRetransmitList effect) {
-        if (TOTEM.isInfoEnabled()) {
+        if (TOTEM.isDebugEnabled() || (TOTEM.isInfoEnabled() && time.nowNs() >= nextRetransmitListNs)) {
+            nextRetransmitListNs = time.nowNs() + BETWEEN_RETRANSMIT_LISTS_NS;
             final StringBuilder list = new StringBuilder();
             for (final int seq : effect.seqs()) {
                 list.append(Integer.toHexString(seq)).append(' ');
