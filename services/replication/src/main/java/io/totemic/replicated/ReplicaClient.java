@@ -353,8 +353,7 @@ public final class ReplicaClient<S, C, R> {
     private void onPatienceOver(final List<Long> numbers) {
         if (!numbers.isEmpty()) {
             final Answer<R> obstacle = obstacle();
-            final Answer<R> unknown = new Unknown<>(
-                    "it was sent, but not confirmed within " + type.timeout().toMillis() + " ms");
+            final Answer<R> unknown = new Unknown<>("it was sent, but not confirmed in time");
             numbers.forEach(number -> giveUp(number, obstacle, unknown));
         }
     }
