@@ -7,6 +7,7 @@ package io.totemic.daemon.node;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigNotice;
 import io.totemic.daemon.host.LocalNode;
+import io.totemic.daemon.host.TrustedPath;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.management.access.AccessSettings;
@@ -37,6 +38,10 @@ record NodeCheck(Path configFile, Long nodeId, AccessSettings access) {
             NodeStart.check(access);
             final LocalNode local = LocalNode.of(configFile.toString(), config);
             final NodeId self = nodeId == null ? local.found() : local.named(nodeId);
+            // Any other user may be checking a file that root will start.
+            if (TrustedPath.isRoot()) {
+                WrittenPaths.check(config);
+            }
             local.mixUps(self).forEach(out::println);
             out.println(configFile + ": can be started as node " + self + " of "
                     + config.nodeList().nodes().size());

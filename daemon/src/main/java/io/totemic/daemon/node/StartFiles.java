@@ -11,13 +11,16 @@ import io.totemic.config.ProtectionConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.core.StartOutlook;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.node.HostName;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.FileKeyStore;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Reads the files of a running node as its next start would. Blocks. Not thread-safe. */
 final class StartFiles {
@@ -25,11 +28,17 @@ final class StartFiles {
     /** A file that a reload has read and not applied. */
     private record Refusal(String text, String reason) {}
 
+    private static final int LOOKS_PER_LOOKUP = 15;
+
     private final Path file;
 
     /** Kept, so that an idle node parses nothing. */
     private ConfigEdition parsed;
 
+    /** Whether this host has each new address of this node. Kept, because a name server can take long to answer. */
+    private final Map<String, Boolean> localAddresses = new TreeMap<>();
+
+    private long looks;
     private Optional<Refusal> refusal = Optional.empty();
 
     StartFiles(final Path file, final ConfigEdition running) {
@@ -54,10 +63,14 @@ final class StartFiles {
 
     /** What is wrong with the files now; empty if nothing is. */
     Optional<NextStart> look(final StartOutlook outlook) {
+        if (++looks % LOOKS_PER_LOOKUP == 0) {
+            localAddresses.clear();
+        }
         try {
             final String text = ConfigEdition.textOf(file);
             if (!text.equals(parsed.text())) {
                 parsed = ConfigEdition.of(file.toString(), text);
+                localAddresses.clear();
             }
         } catch (final ConfigException refused) {
             return Optional.of(StartOutlook.mistake(refused.problems().get(0)));
@@ -77,10 +90,22 @@ final class StartFiles {
                             .equals(outlook.running().config().logging())) {
                 NodeLogging.checkFiles(parsed.config().logging());
             }
-            return outlook.with(parsed, keyIdsOf(parsed.config().protection()), reason);
+            // The disk of a path that is in use may hang, which must not hold up a reload.
+            if (!parsed.config().logging().equals(outlook.running().config().logging())
+                    || !parsed.config()
+                            .system()
+                            .equals(outlook.running().config().system())) {
+                WrittenPaths.check(parsed.config());
+            }
+            final List<Integer> keyIds = keyIdsOf(parsed.config().protection());
+            return outlook.withAddressesOf(parsed, this::isHere).or(() -> outlook.with(parsed, keyIds, reason));
         } catch (final ConfigException | StartFailure refused) {
             return Optional.of(StartOutlook.failure(refused.getMessage()));
         }
+    }
+
+    private boolean isHere(final String address) {
+        return localAddresses.computeIfAbsent(address, HostName::isLocal);
     }
 
     private static List<Integer> keyIdsOf(final ProtectionConfig protection) {

@@ -164,6 +164,21 @@ class ReloadableFileTest {
         mend();
     }
 
+    @Test
+    void shouldNoticeWithoutAReloadThatAPathOrTheOwnAddressIsMistyped() throws Exception {
+        mend();
+        Files.writeString(file, text.replace("state_dir: " + directory, "state_dir: " + file.resolve("state")));
+        awaitUntil(() -> nextStart().contains("system.state_dir") && nextStart().contains("is not a directory"));
+
+        Files.writeString(file, text + "logging {\n to_logfile: yes\n logfile: " + directory + "\n}\n");
+        awaitUntil(() -> nextStart().contains("logging.logfile") && nextStart().contains("is a directory"));
+
+        // The address is only compared with those of this host.
+        Files.writeString(file, text.replace("127.0.0.1", "203.0.113.77"));
+        awaitUntil(() -> nextStart().contains("lists it at 203.0.113.77, which this host does not have"));
+        mend();
+    }
+
     private static String page(final String path) throws Exception {
         try (InputStream body = URI.create(node.httpUrl() + path).toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);

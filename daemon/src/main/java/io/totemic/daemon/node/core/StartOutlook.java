@@ -9,10 +9,12 @@ import io.totemic.config.ConfigProblem;
 import io.totemic.config.NextStart;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Says what a restart would do to a running node, given what is on its disk.
@@ -77,6 +79,25 @@ public record StartOutlook(NodeId self, ConfigEdition running, KeyState keys) {
                         NextStart.Outcome.DIFFERS,
                         "a restart would apply " + next.file() + " on this node alone, which the last reload has not"
                                 + " applied (" + why + "); undo the change, or complete it on all hosts"));
+    }
+
+    /** What a start would do if the file has replaced all addresses of this node by some that this host lacks. */
+    public Optional<NextStart> withAddressesOf(final ConfigEdition next, final Predicate<String> isHere) {
+        final List<String> addresses = addressesIn(next);
+        if (addresses.isEmpty()
+                || addresses.stream().anyMatch(addressesIn(running)::contains)
+                || addresses.stream().anyMatch(isHere)) {
+            return Optional.empty();
+        }
+        return cutOff(next.file() + " lists it at " + Shown.text(String.join(" and ", addresses))
+                + ", which this host does not have; correct the nodelist, or give the host that address");
+    }
+
+    private List<String> addressesIn(final ConfigEdition edition) {
+        return edition.config().nodeList().find(self).stream()
+                .flatMap(node -> node.ringAddresses().stream())
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
     private static Optional<NextStart> cutOff(final String cause) {
