@@ -43,6 +43,10 @@ final class SharedSettings {
         settings.addQuorum(config.quorum());
         final Map<String, Long> effective = config.totem().runtimeKeys();
         OF_THE_RING.forEach(name -> settings.add("totem." + name, effective.get(RuntimeKeys.PREFIX + name)));
+        if (!config.totem().excludesSick()) {
+            // The other members follow any one that excludes a node. The default has no line, as in older builds.
+            settings.add("totemic.exclude_sick", "no");
+        }
         if (!keyName.isEmpty()) {
             settings.add("totem.key", keyName);
         }

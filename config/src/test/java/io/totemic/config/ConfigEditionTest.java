@@ -184,6 +184,8 @@ class ConfigEditionTest {
         final String text = shared("", "");
 
         assertThat(shared("10.0.0.2", "10.0.0.3")).isNotEqualTo(text);
+        assertThat(shared("nodelist {", "totemic {\n exclude_sick: no\n}\nnodelist {"))
+                .isNotEqualTo(text);
         assertThat(shared("nodeid: 2", "nodeid: 2\nname: n2")).isNotEqualTo(text);
         assertThat(shared("nodeid: 2", "nodeid: 2\nquorum_votes: 2")).isNotEqualTo(text);
         assertThat(shared("token: 1000", "token: 1001")).isNotEqualTo(text);
