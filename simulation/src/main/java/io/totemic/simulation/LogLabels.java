@@ -4,30 +4,28 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.protocol.NodeId;
-import java.math.BigDecimal;
-import org.slf4j.LoggerFactory;
-import org.slf4j.MDC;
+import io.totemic.annotation.InternalApi;
+import java.lang.ref.WeakReference;
 
-/** All simulated nodes log on one thread, so the MDC says which node a line is from, and at what virtual time. */
-final class LogLabels {
-    private static final String NODE = "simulatedNode";
-    private static final String TIME = "simulatedTime";
+/**
+ * All simulated nodes log on one thread, so this says which node a line is from, and at what virtual time. The MDC
+ * cannot, because Pekko clears it after each message.
+ */
+@InternalApi
+public final class LogLabels {
+    /** Weak, so that the thread does not keep its last run in memory. */
+    private static final ThreadLocal<WeakReference<NodeTasks>> RUN =
+            ThreadLocal.withInitial(() -> new WeakReference<>(null));
 
-    /** Labels are made for each task, which would slow the runs whose log nobody reads. */
-    private final boolean isLogged = LoggerFactory.getLogger("totemic.MAIN").isInfoEnabled();
+    private LogLabels() {}
 
-    void begin(final NodeId node, final long nowNs) {
-        if (isLogged) {
-            MDC.put(NODE, node.toString());
-            MDC.put(TIME, BigDecimal.valueOf(nowNs / 1000, 6).toPlainString());
-        }
+    static void takeFrom(final NodeTasks tasks) {
+        RUN.set(new WeakReference<>(tasks));
     }
 
-    void end() {
-        if (isLogged) {
-            MDC.remove(NODE);
-            MDC.remove(TIME);
-        }
+    /** The label for a line that the calling thread logs now; empty if it runs no simulation. */
+    public static String current() {
+        final NodeTasks tasks = RUN.get().get();
+        return tasks == null ? "" : tasks.label();
     }
 }

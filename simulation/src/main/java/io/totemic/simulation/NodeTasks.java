@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorPath;
@@ -35,6 +36,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         void failed(SimulatedNode node, String actor, Throwable cause);
     }
 
+    private static final double NS_PER_SECOND = 1e9;
     private static final int BESIDE_NS = 200_000;
     private static final int SLOW_BESIDE_NS = 50_000_000;
 
@@ -45,7 +47,6 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
 
     private final SimulatedScheduling scheduling;
     private final Failures failures;
-    private final LogLabels labels = new LogLabels();
     private final Map<String, Owner> byActor = new HashMap<>();
     // Only for look-ups, since its order differs between runs.
     private final IdentityHashMap<ActorSystem, Owner> bySystem = new IdentityHashMap<>();
@@ -58,6 +59,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     NodeTasks(final SimulatedScheduling scheduling, final Failures failures) {
         this.scheduling = scheduling;
         this.failures = failures;
+        LogLabels.takeFrom(this);
     }
 
     /** Notes that this actor, which the simulation has spawned, and all actors below it are part of the node itself. */
@@ -137,11 +139,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
             blocked.put(task, owner.node());
             return true;
         }
-        if (owner == null) {
-            return false;
-        }
-        if (owner.node().pauseLeftNs() <= 0) {
-            labels.begin(owner.node().process().node(), scheduling.nowNs());
+        if (owner == null || owner.node().pauseLeftNs() <= 0) {
             return false;
         }
         List<Runnable> waiting = held.get(owner.node());
@@ -177,9 +175,18 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         held.remove(node).forEach(scheduling::execute);
     }
 
+    /** The time, and the node whose task is running, such as {@code 12.510505 node 2}. */
+    String label() {
+        final Owner owner = ownerOf(scheduling.running());
+        return String.format(
+                Locale.ROOT,
+                "%11.6f node %s",
+                scheduling.nowNs() / NS_PER_SECOND,
+                owner == null ? "-" : owner.node().process().node());
+    }
+
     @Override
     public void ran(final Runnable task) {
-        labels.end();
         final Owner owner = ownerOf(task);
         if (owner == null || owner.isProtocolActor()) {
             return;

@@ -89,6 +89,7 @@ final class SimulatedScheduling {
     private long stepBound = Long.MAX_VALUE;
     private long digest;
     private TaskWatch taskWatch = NO_WATCH;
+    private Runnable running;
 
     /**
      * Begins a run. Runs the tasks that are left of the previous one, and forgets its events.
@@ -120,6 +121,11 @@ final class SimulatedScheduling {
 
     long nowNs() {
         return nowNs;
+    }
+
+    /** The task or event that is running; null between two of them. */
+    Runnable running() {
+        return running;
     }
 
     /** Number of tasks and events that have run so far. */
@@ -203,7 +209,9 @@ final class SimulatedScheduling {
     private void step(final Runnable action) {
         countStep();
         final int waiting = tasks.size();
+        running = action;
         action.run();
+        running = null;
         taskWatch.ran(action);
         if (tasks.size() > waiting + 1) {
             tasks.subList(waiting, tasks.size()).sort(TaskOrder.INSTANCE);

@@ -6,10 +6,12 @@ package io.totemic.simulation.commands;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import io.totemic.daemon.process.ExitStatus;
+import io.totemic.simulation.LogLabels;
 import io.totemic.simulation.histories.Histories;
 import io.totemic.simulation.histories.HistoryKind;
 import java.util.ArrayList;
@@ -101,10 +103,17 @@ final class HistoriesCommand implements Callable<Integer> {
     }
 
     private static void logInVirtualTime(final Logger root) {
-        final PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-        encoder.setContext(root.getLoggerContext());
-        encoder.setPattern("%11X{simulatedTime:-?} node %X{simulatedNode:-?} %-5level %logger{0} %msg%n");
-        encoder.start();
+        final PatternLayout layout = new PatternLayout() {
+            @Override
+            public String doLayout(final ILoggingEvent event) {
+                return LogLabels.current() + super.doLayout(event);
+            }
+        };
+        layout.setContext(root.getLoggerContext());
+        layout.setPattern(" %-5level %logger{0} %msg%n");
+        layout.start();
+        final LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setLayout(layout);
         final ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(root.getLoggerContext());
         console.setEncoder(encoder);
