@@ -43,7 +43,13 @@ record Setup(
 
     private static final int FRAMES_TO_WRAP_MAX = 1_000;
 
-    /** Every ring of a run is equally old, and one of them must last long enough to carry the largest state. */
+    /**
+     * A real ring that replaces an old one is young, but here every ring is equally old, and uses half of its frames.
+     * That half must carry a round of each of the six states on five nodes.
+     */
+    private static final int FRAMES_FOR_ALL_ROUNDS = 400;
+
+    /** For the same reason, a ring must last long enough to carry the largest state. */
     private static final int FRAMES_FOR_A_FULL_BUDGET = 4_000;
 
     /** What is taken from the seed itself uses no random number, and so leaves all other runs as they are. */
@@ -60,7 +66,8 @@ record Setup(
         final int age = random.nextInt(8);
         final NodeSet busy = random.nextBoolean() ? NodeSet.of(anyOf(nodes, random)) : NodeSet.EMPTY;
         final boolean hasSmallBudget = random.nextInt(4) == 0;
-        final int framesToWrap = drawnFrames + (hasSmallBudget ? FRAMES_FOR_A_FULL_BUDGET : 0);
+        final int framesToWrap =
+                Math.max(drawnFrames, FRAMES_FOR_ALL_ROUNDS) + (hasSmallBudget ? FRAMES_FOR_A_FULL_BUDGET : 0);
         final int initialSeq =
                 switch (age) {
                     case 0 -> Integer.MAX_VALUE - framesToWrap;
