@@ -40,6 +40,10 @@ final class Durability {
 
     private int replicas;
     private ReplicaSet set = ReplicaSet.NONE;
+
+    /** Whether the current round has given the state other nodes. */
+    private boolean hasChangedNodes;
+
     private long confirmedIndex;
     private boolean isLifeNoted;
 
@@ -120,6 +124,7 @@ final class Durability {
         begun = version;
         replicas = durableReplicas;
         set = nodes;
+        hasChangedNodes = nodes.sets().size() > 1;
     }
 
     /** What is not confirmed by now may or may not be part of the next state. */
@@ -139,7 +144,8 @@ final class Durability {
             return false;
         }
         onStored(self, version.index());
-        return version.index() > confirmedIndex;
+        // An older build waits for the disks of the earlier nodes until the next round.
+        return version.index() > confirmedIndex || hasChangedNodes;
     }
 
     /** This node has stored the entries of the current round up to {@code index}. */
@@ -149,6 +155,10 @@ final class Durability {
 
     /** Confirms what a majority has stored. */
     void confirm(final Effects<ReplicaEffect> out) {
+        if (begun != null && set.sets().size() > 1 && indexOfMajority() > 0) {
+            // The earlier nodes can no longer continue by themselves, so no later entry needs their disks.
+            set = set.completed();
+        }
         final long index = begun == null ? 0 : indexOfMajority();
         if (index == 0) {
             return;

@@ -60,4 +60,10 @@ final class ApplicationHistoryTest {
     void shouldCloseAnUnusedElectionOnAllKeepers() {
         assertHolds(3, 140);
     }
+
+    /** Writes still needed two disks of the earlier nodes, of which only two were left. */
+    @Test
+    void shouldWriteBesideABlockedReplicaAfterAHostWasReplaced() {
+        assertHolds(4, 529282997262L);
+    }
 }
