@@ -18,6 +18,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -94,7 +95,8 @@ public final class CompareCongestionCommand extends Scenario {
     private Map<BadPath, Integer> measure(final Engine engine, final int nodes)
             throws IOException, InterruptedException {
         final Map<BadPath, Integer> kept = new EnumMap<>(BadPath.class);
-        try (RingUnderTest ring = start(engine, nodes)) {
+        RingUnderTest ring = start(engine, nodes);
+        try {
             for (final BadPath path : paths) {
                 final Histogram delays = Histograms.create();
                 int keptRuns = 0;
@@ -107,9 +109,17 @@ public final class CompareCongestionCommand extends Scenario {
                             .forEach(
                                     member -> member.send((member.node() == 1 ? LONG_PROBES : SHORT_PROBES) + seconds));
                     lostPercent += path.inflict(ring.hosts(), nodes, seconds) / runs;
-                    late += addDelays(ring, delays);
-                    keptRuns += ring.members().stream().allMatch(member -> member.count("GROUP") == 0) ? 1 : 0;
-                    ring.stop(ring.members());
+                    final OptionalLong lateInRun =
+                            hasKeptMembers(ring) ? addDelays(ring, delays) : OptionalLong.empty();
+                    late += lateInRun.orElse(0);
+                    if (lateInRun.isPresent() && hasKeptMembers(ring)) {
+                        keptRuns++;
+                        ring.stop(ring.members());
+                    } else {
+                        // A ban would reach into the next run, and Corosync may never finish its recovery.
+                        ring.close();
+                        ring = start(engine, nodes);
+                    }
                 }
                 kept.put(path, keptRuns);
                 report().row(
@@ -125,19 +135,33 @@ public final class CompareCongestionCommand extends Scenario {
                                 lostPercent,
                                 ProcessFigures.load());
             }
+        } finally {
+            ring.close();
         }
         return kept;
     }
 
-    /** Adds the time until each sender gets its message back. Returns for how many it has given up waiting. */
-    private static long addDelays(final RingUnderTest ring, final Histogram delays) throws InterruptedException {
+    private static boolean hasKeptMembers(final RingUnderTest ring) {
+        return ring.members().stream().allMatch(member -> member.count("GROUP") == 0);
+    }
+
+    /**
+     * Adds the time until each sender gets its message back. Returns for how many it has given up waiting; empty if the
+     * ring has stopped for good.
+     */
+    private OptionalLong addDelays(final RingUnderTest ring, final Histogram delays) throws InterruptedException {
         long late = 0;
         for (final NodeProcess member : ring.members()) {
-            final NodeProcess.Line probed = member.await("PROBED", 0);
-            late += probed.number(0);
-            Histograms.add(delays, probed.text(2));
+            try {
+                final NodeProcess.Line probed = member.await("PROBED", 0);
+                late += probed.number(0);
+                Histograms.add(delays, probed.text(2));
+            } catch (final ScenarioFailure stuck) {
+                report().say("the run counts as lost: %s", stuck.getMessage());
+                return OptionalLong.empty();
+            }
         }
-        return late;
+        return OptionalLong.of(late);
     }
 
     private RingUnderTest start(final Engine engine, final int nodes) throws InterruptedException {
