@@ -45,7 +45,7 @@ final class Restore implements Episode {
         for (final NodeId node : hosts.nodes()) {
             final SimulatedHost host = stage.cluster().host(node.value());
             StateCommands.setAside(host, node);
-            StateCommands.restore(host, backup);
+            StateCommands.restore(host, node, backup);
             if (!node.equals(source)) {
                 stage.cluster().copyKeys(source.value(), node.value());
             }

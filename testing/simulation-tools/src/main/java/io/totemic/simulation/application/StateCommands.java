@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.membership.CheckedFile;
+import io.totemic.membership.FileRingIdStore;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Backup;
@@ -57,7 +59,21 @@ final class StateCommands {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
+        raiseRingSequence(host, node);
         forgetCluster(host, node);
+    }
+
+    private static void raiseRingSequence(final SimulatedHost host, final NodeId node) {
+        final CheckedFile file = FileRingIdStore.fileOf(host.files(), node);
+        try {
+            if (file.read()
+                    .filter(content -> content.getLong() < host.timeOfDayMs())
+                    .isPresent()) {
+                file.write(content -> content.putLong(host.timeOfDayMs()));
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static void adopt(final Disk disk, final String name) throws IOException {
@@ -78,7 +94,8 @@ final class StateCommands {
         host.putDirectory(directory);
     }
 
-    static void restore(final SimulatedHost host, final List<Saved> backup) {
+    static void restore(final SimulatedHost host, final NodeId node, final List<Saved> backup) {
+        raiseRingSequence(host, node);
         for (final Saved state : backup) {
             final StateLabel label =
                     Backup.labelOf(state.group, state.version.restored(state.takenAtMs, SKIPPED_REVISIONS));
