@@ -64,6 +64,17 @@ final class Appendix {
         return at + LENGTH_BYTES + bytes;
     }
 
+    /** Writes a trailer of zeros if the frame would end before {@code end}. Returns the offset of its end. */
+    static int pad(final MutableDirectBuffer buffer, final int at, final int end) {
+        if (at >= end) {
+            return at;
+        }
+        final int bytes = Math.max(0, end - at - LENGTH_BYTES);
+        buffer.putShort(at, (short) bytes, ByteOrder.LITTLE_ENDIAN);
+        buffer.setMemory(at + LENGTH_BYTES, bytes, (byte) 0);
+        return at + LENGTH_BYTES + bytes;
+    }
+
     /** Reads the edition of the nodelist from a validated JOIN; the parameters are those of {@link #isSane}. */
     static long nodelist(final DirectBuffer buffer, final int at, final int available, final ByteOrder order) {
         final int before = LENGTH_BYTES + HIGH_CAPABILITIES_BYTES;

@@ -34,6 +34,12 @@ final class BeaconCodec {
     private static final int RECEIPT_BYTES = 16;
     private static final int FINDING_BYTES = 5;
 
+    /**
+     * Fills the shortest packet into which links split a frame. A path that passes only shorter ones loses commit
+     * tokens, and no ring would form while the beacons showed nothing wrong.
+     */
+    static final int TOKEN_STREAM_MIN_BYTES = 192;
+
     /** The index in these lists is the number on the wire, so they may grow only at the end. */
     static final List<Beacon.Channel> CHANNELS =
             List.of(Beacon.Channel.DATA, Beacon.Channel.TOKEN, Beacon.Channel.CONTROL);
@@ -78,6 +84,9 @@ final class BeaconCodec {
             buffer.putInt(at, finding.node().value(), order);
             buffer.putByte(at + Integer.BYTES, (byte) SYMPTOMS.indexOf(finding.symptom()));
             at += FINDING_BYTES;
+        }
+        if (beacon.channel() == Beacon.Channel.TOKEN) {
+            at = Appendix.pad(buffer, at, offset + TOKEN_STREAM_MIN_BYTES);
         }
         return at - offset;
     }

@@ -7,6 +7,7 @@ package io.totemic.protocol.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.Join;
@@ -111,6 +112,9 @@ class FrameProperties {
             } else if (length == frame.length - HIGH_CAPABILITIES_BYTES && hasHighCapabilities(message)) {
                 // Without its trailer it is a frame of an earlier build.
                 assertDecodesIfSane(truncated);
+            } else if (message instanceof Beacon beacon && length == unpaddedLengthOf(beacon)) {
+                // Without its padding it is a beacon of an earlier build.
+                assertThat(Frames.check(truncated)).isNull();
             } else if (message instanceof OrfToken token
                     && length
                             == Frames.encode(token.edit()
@@ -123,6 +127,24 @@ class FrameProperties {
                 assertThat(Frames.check(truncated)).isNotNull();
             }
         }
+    }
+
+    private static int unpaddedLengthOf(final Beacon beacon) {
+        return 33 + 16 * beacon.receipts().size() + 5 * beacon.findings().size();
+    }
+
+    @Provide
+    Arbitrary<Beacon> beacons() {
+        return TotemMessages.beacons();
+    }
+
+    /** Otherwise a path that passes beacons but no commit token would stop all rings, and nobody would be blamed. */
+    @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, seed = "1")
+    void shouldFillTheShortestPacketWithABeaconOfTheTokenStream(@ForAll("beacons") final Beacon beacon) {
+        final int least = beacon.channel() == Beacon.Channel.TOKEN ? BeaconCodec.TOKEN_STREAM_MIN_BYTES : 0;
+        final int expected = Math.max(least, unpaddedLengthOf(beacon));
+
+        assertThat(Frames.encode(beacon).length).isBetween(expected, expected + 1);
     }
 
     private static boolean hasHighCapabilities(final TotemMessage message) {
