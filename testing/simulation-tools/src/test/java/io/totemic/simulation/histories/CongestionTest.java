@@ -179,6 +179,8 @@ class CongestionTest {
             totem = {TOKEN, COEFFICIENT, LONG_FRAMES, "totemic.exclude_sick: no"})
     void shouldNameANodeThatLosesOnlyFullPacketsIfExclusionIsOff(final SimulatedCluster given) {
         start(given);
+        // The first long trials of the survey are over by then.
+        cluster.runFor(Duration.ofSeconds(10));
         final boolean isSender = cluster.seed() % 2 == 0;
         cluster.loseLongData(isSender ? nodes(3) : nodes(1, 2), isSender ? nodes(1, 2) : nodes(3), 400);
 
