@@ -116,6 +116,7 @@ final class Application {
     /** Pauses, cuts off, delays, replaces or heals a client. */
     void disturb(final ClientInstance instance) {
         final SimulatedClient client = instance.client();
+        stage.hosts().onClientFault();
         clientFaults.inject(client, client::pause, () -> replace(instance), client::heal);
     }
 

@@ -43,10 +43,11 @@ final class ClientFault implements Episode {
                 : application.workloadsOf(application.instances());
         final Diagnoses diagnoses =
                 new Diagnoses(stage, cast.operator(), stage.hosts().nodes());
-        new Progress(stage, workloads)
-                .watch(
-                        stage.upTo(TimeLimits.CLIENT),
-                        stage.limits().standstill(0, Duration.ZERO).plus(TimeLimits.CLIENT),
-                        diagnoses::look);
+        final Progress progress = new Progress(stage, workloads);
+        stage.hosts().onClientFault();
+        progress.watch(
+                stage.upTo(TimeLimits.CLIENT),
+                stage.limits().standstill(0, Duration.ZERO).plus(TimeLimits.CLIENT),
+                diagnoses::look);
     }
 }

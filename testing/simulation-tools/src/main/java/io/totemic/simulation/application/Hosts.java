@@ -37,6 +37,7 @@ final class Hosts {
     private Duration consensusExtension = Duration.ZERO;
     private Duration disksHangUntil = Duration.ZERO;
     private Duration slowestWrite = Duration.ZERO;
+    private Duration sessionsEndAt = Duration.ZERO;
     private long repairs;
 
     Hosts(final SimulatedCluster cluster, final BiFunction<NodeSet, Duration, ClusterConfig> fileOf) {
@@ -107,6 +108,16 @@ final class Hosts {
 
     boolean isPaused(final NodeId node) {
         return cluster.now().compareTo(pausedUntil.getOrDefault(node, Duration.ZERO)) < 0;
+    }
+
+    /** A client fails now. No repair ends its pause, or the session that it leaves behind. */
+    void onClientFault() {
+        sessionsEndAt = cluster.now().plus(TimeLimits.CLIENT);
+    }
+
+    /** Until this time, a lock may still be given to the session of a client that has failed. */
+    Duration sessionsEndAt() {
+        return sessionsEndAt;
     }
 
     /** Disks work again, but a write that has just begun may still take this long. */

@@ -16,11 +16,11 @@ final class Progress {
     private final List<Workload> workloads;
     private final Duration began;
 
-    /** For a fault that begins now. */
+    /** For a fault that begins now. Its time counts once the clients that failed earlier have lost their sessions. */
     Progress(final Stage stage, final List<Workload> workloads) {
         this.stage = stage;
         this.workloads = workloads;
-        began = stage.now();
+        began = Collections.max(List.of(stage.now(), stage.hosts().sessionsEndAt()));
     }
 
     /**
