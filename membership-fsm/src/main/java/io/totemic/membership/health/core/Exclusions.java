@@ -71,7 +71,7 @@ public final class Exclusions {
     /** The nodes that stall and are banned for it, as of the last {@link #onTime}. */
     private NodeSet stalling = NodeSet.EMPTY;
 
-    /** The absent nodes that were lost from a ring that had long stood still. */
+    /** The absent nodes that were excluded as sick, or lost from a ring that had long stood still. */
     private NodeSet dropped = NodeSet.EMPTY;
 
     private NodeSet needed = NodeSet.EMPTY;
@@ -171,6 +171,7 @@ public final class Exclusions {
 
     /** A member is being excluded. It is banned if its beacons show no fault, since they would let it return. */
     void onExcluded(final SickNode culprit, final boolean isUnseen, final long nowNs, final Effects<HealthEffect> out) {
+        dropped = dropped.plus(culprit.node());
         if (isUnseen && (culprit.symptom() == Symptom.DATA_LOST || culprit.symptom() == Symptom.ENDS_RINGS)) {
             out.add(new HealthEffect.Banned(culprit, bans.ban(culprit, timers, nowNs)));
         }

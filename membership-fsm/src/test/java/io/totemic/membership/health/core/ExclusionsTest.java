@@ -10,6 +10,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -110,6 +111,16 @@ class ExclusionsTest {
         exclusions.readmit(nowNs);
         exclusions.onUnfit(finding(symptom), NodeSet.EMPTY, nowNs);
         assertThat(exclusions.isOut(THIRD, nowNs)).isEqualTo(isOutIfNeeded);
+    }
+
+    @Test
+    void shouldKeepAnExcludedNodeOutWhenItsLostDataTurnsOutToBeLate() {
+        exclusions.onExcluded(new SickNode(THIRD, Symptom.DATA_LOST), false, nowNs, new Effects<>());
+        install(ALL.minus(THIRD), 0);
+
+        exclusions.onUnfit(finding(Symptom.LATE), NodeSet.EMPTY, nowNs);
+
+        assertThat(exclusions.isOut(THIRD, nowNs)).isTrue();
     }
 
     @Test

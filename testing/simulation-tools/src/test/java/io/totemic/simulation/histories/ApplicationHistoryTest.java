@@ -66,4 +66,10 @@ final class ApplicationHistoryTest {
     void shouldWriteBesideABlockedReplicaAfterAHostWasReplaced() {
         assertHolds(4, 529282997262L);
     }
+
+    /** The node was excluded for lost data. When that data arrived, it counted as merely late, and was let in again. */
+    @Test
+    void shouldKeepANodeOutWhoseDataIsLaterThanTheTokenTimeout() {
+        assertHolds(5, 573739220216L);
+    }
 }
