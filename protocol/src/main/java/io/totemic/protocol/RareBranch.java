@@ -164,8 +164,7 @@ public enum RareBranch {
     /** A command of this replica is delivered after a missing frame. */
     REPLICA_STOPS_AT_GAP,
     /** The members continue without a file that is readable. */
-    FILE_LOSES_ITS_SAY("No history has two lives under one identity, as a copy of a whole cluster has."
-            + " OtherLifeTest builds them."),
+    FILE_LOSES_ITS_SAY,
 
     // Maps
     /** A call carries the token of an earlier holder. */

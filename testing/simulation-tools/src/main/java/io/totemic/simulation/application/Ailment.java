@@ -47,6 +47,9 @@ record Ailment(int exclusions, Duration distance, Optional<Duration> naming) {
         final Duration hang = stage.limits().namingOfDisks();
         final Sickness.Course course = sickness.inflict(stage.cluster(), node, hang);
         stage.hosts().awaitWritesAfterNextRepair(course.write());
+        if (!course.delay().isZero()) {
+            stage.hosts().onDelay(node, course.delay());
+        }
         stage.findings().tell(course.description());
         stage.findings().count("faults: " + sickness);
         final boolean isTolerated = course.delay().compareTo(stage.limits().toleratedRoundTrip()) <= 0;

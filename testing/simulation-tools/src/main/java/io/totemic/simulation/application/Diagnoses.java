@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.protocol.Symptom;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
@@ -35,9 +36,11 @@ final class Diagnoses {
     void look() {
         for (final NodeId witness : healthy) {
             for (final SickNode sick : operator.sickNodesOf(witness)) {
+                final boolean isBeingCleared =
+                        sick.symptom() == Symptom.DISTANT && stage.hosts().wasDistantLately(sick.node());
                 stage.findings()
                         .check(
-                                !healthy.contains(sick.node()),
+                                isBeingCleared || !healthy.contains(sick.node()),
                                 () -> "Names: node " + witness + " says of a healthy node that " + sick.sentence());
                 if (unnamed.contains(sick.node())) {
                     stage.findings().count("sick nodes named");

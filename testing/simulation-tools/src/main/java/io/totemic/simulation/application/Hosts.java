@@ -32,6 +32,8 @@ final class Hosts {
     private final SimulatedCluster cluster;
     private final BiFunction<NodeSet, Duration, ClusterConfig> fileOf;
     private final Map<NodeId, Duration> pausedUntil = new TreeMap<>();
+    private final Map<NodeId, Duration> delays = new TreeMap<>();
+    private final Map<NodeId, Duration> distantUntil = new TreeMap<>();
     private final List<Consumer<NodeId>> onPause = new ArrayList<>();
     private NodeSet nodes = NodeSet.EMPTY;
     private Duration consensusExtension = Duration.ZERO;
@@ -130,6 +132,16 @@ final class Hosts {
         slowestWrite = Collections.max(List.of(slowestWrite, write));
     }
 
+    /** Frames of this node take so much longer until the next repair. */
+    void onDelay(final NodeId node, final Duration delay) {
+        delays.put(node, delay);
+    }
+
+    /** Whether the last late frames of this node have arrived so recently that it may still be called distant. */
+    boolean wasDistantLately(final NodeId node) {
+        return cluster.now().compareTo(distantUntil.getOrDefault(node, Duration.ZERO)) < 0;
+    }
+
     /** Waits for the end of all pauses and hung writes, and ends all other faults of the hosts and their network. */
     void heal() {
         repairs++;
@@ -138,6 +150,9 @@ final class Hosts {
                 .filter(end -> end.compareTo(cluster.now()) > 0)
                 .ifPresent(end -> cluster.runFor(end.minus(cluster.now())));
         cluster.heal().degrade(cluster.all(), cluster.all(), NETWORK);
+        delays.forEach((node, delay) ->
+                distantUntil.put(node, cluster.now().plus(delay).plus(TimeLimits.CLEARING_OF_DISTANCE)));
+        delays.clear();
         if (!slowestWrite.isZero()) {
             cluster.runFor(slowestWrite);
             slowestWrite = Duration.ZERO;

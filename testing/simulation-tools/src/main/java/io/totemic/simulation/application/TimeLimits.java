@@ -30,6 +30,7 @@ final class TimeLimits {
     static final Duration NAMING_OF_PATHS = NAMING_OF_STREAMS.plusSeconds(7);
     static final Duration NAMING_OF_LONG_FRAMES = Duration.ofSeconds(55);
     static final Duration NAMING_OF_DISTANCE = Duration.ofSeconds(14);
+    static final Duration CLEARING_OF_DISTANCE = Duration.ofSeconds(4);
 
     /** A measured round trip includes up to a second on the clock of the peer, and is wrong by its drift. */
     private static final Duration ROUND_TRIP_ERROR = Duration.ofMillis(Application.DRIFT_MAX_PER_MILLE);

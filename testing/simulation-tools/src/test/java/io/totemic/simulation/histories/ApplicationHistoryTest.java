@@ -72,4 +72,10 @@ final class ApplicationHistoryTest {
     void shouldKeepANodeOutWhoseDataIsLaterThanTheTokenTimeout() {
         assertHolds(5, 573739220216L);
     }
+
+    /** The trials that named the node had been delayed before its repair. */
+    @Test
+    void shouldGiveARepairedNodeTheTimeOfTheManualToBeCleared() {
+        assertHolds(4, 652606859035L);
+    }
 }
