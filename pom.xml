@@ -37,13 +37,11 @@
     <module>protocol</module>
     <module>config</module>
     <module>membership-fsm</module>
-    <module>links/core</module>
     <module>totem-actors</module>
     <module>links/aeron</module>
     <module>quorum-actors</module>
     <module>cpg-actors</module>
     <module>integrations/service-actors</module>
-    <module>node-resources</module>
     <module>node</module>
     <module>services/replication</module>
     <module>services/maps</module>
@@ -52,7 +50,7 @@
     <module>services/messaging</module>
     <module>services/roles</module>
     <module>services/keeper</module>
-    <module>services/client</module>
+    <module>client</module>
     <module>services/gateway</module>
     <module>bootstrap</module>
     <module>integrations/pekko-coordination</module>
@@ -152,13 +150,11 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.totemic</groupId><artifactId>totemic-link-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-totem-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-service-actors</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId><version>${project.version}</version></dependency>

@@ -22,7 +22,6 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-supervision</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-roles</artifactId></dependency>

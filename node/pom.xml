@@ -9,7 +9,7 @@
   </parent>
   <artifactId>totemic-node</artifactId>
   <name>Totemic node</name>
-  <description>One node: its API, its start, and the wiring of its protocol actors.</description>
+  <description>One node: its start, the wiring of its protocol actors, its files and its memory budgets.</description>
 
   <properties>
     <module.name>io.totemic.node</module.name>
@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-node-resources</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-stream_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-slf4j_2.13</artifactId></dependency>
@@ -34,5 +34,7 @@
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-parameter-names</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-scala_2.13</artifactId></dependency>
+    <!-- The same holds for its older Typesafe Config. -->
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
   </dependencies>
 </project>

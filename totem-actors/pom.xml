@@ -18,7 +18,6 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-link-core</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-membership-fsm</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId></dependency>
     <!-- Named here, so that in an application it is nearer than the older one of Pekko. -->

@@ -11,7 +11,7 @@
   <artifactId>totemic-relocations</artifactId>
   <packaging>pom</packaging>
   <name>Totemic relocations</name>
-  <description>Names that artifacts had before they began with totemic-; each leads to the artifact of today.</description>
+  <description>Former names of artifacts. Each leads to the artifact of today.</description>
 
   <modules>
     <module>protocol</module>
@@ -19,5 +19,7 @@
     <module>bootstrap</module>
     <module>http-management</module>
     <module>simulation</module>
+    <module>node-resources</module>
+    <module>link-core</module>
   </modules>
 </project>

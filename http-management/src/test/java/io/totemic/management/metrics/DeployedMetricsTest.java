@@ -52,8 +52,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class DeployedMetricsTest {
 
     private static final Path PROJECT = Path.of("").toAbsolutePath().getParent();
-    private static final Path RULES = PROJECT.resolve("deploy/prometheus");
-    private static final Path DASHBOARD = PROJECT.resolve("deploy/grafana/totemic.json");
+    private static final Path RULES = PROJECT.resolve("packaging/prometheus");
+    private static final Path DASHBOARD = PROJECT.resolve("packaging/grafana/totemic.json");
     private static final Pattern NAME = Pattern.compile("\\btotemic_[a-z_]+");
 
     @Test

@@ -6,7 +6,6 @@
     <groupId>io.totemic</groupId>
     <artifactId>totemic-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>totemic-client</artifactId>
   <name>Totemic client</name>
