@@ -122,6 +122,11 @@ public final class DrivenRun {
         if (!isUp(node) || actorsOf(node).totemic().replicas().status().isEmpty()) {
             apply(new Action.Leave(node));
         } else if (handingOver.add(node)) {
+            // A node that fails meanwhile ends at that moment, without an action.
+            final var unused = actorsOf(node).totemic().whenTerminated().exceptionally(failure -> {
+                scheduling.schedule(1, this::startAgain);
+                return null;
+            });
             actorsOf(node).totemic().leave();
         }
     }

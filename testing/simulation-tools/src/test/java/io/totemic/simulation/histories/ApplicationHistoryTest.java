@@ -78,4 +78,10 @@ final class ApplicationHistoryTest {
     void shouldGiveARepairedNodeTheTimeOfTheManualToBeCleared() {
         assertHolds(4, 652606859035L);
     }
+
+    /** The test kit took the node for one that was still handing over, and never started it again. */
+    @Test
+    void shouldStartANodeAgainThatFailedWhileItWasLeaving() {
+        assertHolds(4, 943531210368L);
+    }
 }
